@@ -123,6 +123,7 @@ vm:
 
 block-volumes:
   - BlockVolumesOnNodesTest
+  - FailoverWithoutRegistryTest
   - RealBlockDevicesContractTest
   - VolumeMoveOnNodesTest
 

@@ -7,7 +7,7 @@ x-settings:
   ADMIN_PASSWORD: {type: password}
   REQUIRE_LOGIN: {type: flag, default: "yes"}
   SSH_PORT: {type: number, default: 2222}
-  VOLUME_SIZE: {default: 16G}
+  VOLUME_SIZE: {default: 128G}
   GITEA_MEMORY: {default: 768M}
   GITEA_VERSION: {default: 1.27.3}
 x-notes: |

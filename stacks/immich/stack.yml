@@ -115,7 +115,7 @@ services:
 networks:
   backend: {}
 volumes:
-  db: {x-size: 32G}
+  db:
   models: {}
 configs:
   health: {file: ./health.sh}

@@ -42,7 +42,7 @@ services:
       labels:
         org.personalcontainers.backup.exclude: /config/log
 volumes:
-  config: {x-size: 32G}
+  config:
 configs:
   start: {file: ./start.sh}
   grow: {file: ./grow.sh}

@@ -6,7 +6,7 @@ x-settings:
     question: Host name of Miniflux, such as feeds.example.org
   ADMIN_PASSWORD: {type: password}
   DB_PASSWORD: {type: password}
-  VOLUME_SIZE: {default: 16G}
+  VOLUME_SIZE: {default: 128G}
   MINIFLUX_VERSION: {default: 2.3.3}
   POSTGRES_VERSION: {default: "17.11"}
 x-notes: |

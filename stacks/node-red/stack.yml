@@ -7,7 +7,7 @@ x-settings:
   ADMIN_PASSWORD: {type: password}
   OPEN_ENDPOINTS: {type: flag, default: "no"}
   TIME_ZONE: {default: UTC}
-  VOLUME_SIZE: {default: 16G}
+  VOLUME_SIZE: {default: 128G}
   NODE_RED_MEMORY: {default: 512M}
   NODE_RED_VERSION: {default: 5.0.7}
 x-notes: |

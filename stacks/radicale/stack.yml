@@ -6,7 +6,7 @@ x-settings:
     question: Host name of Radicale, such as dav.example.org
   ADMIN_PASSWORD: {type: password}
   USERS: {type: login, default: ""}
-  VOLUME_SIZE: {default: 16G}
+  VOLUME_SIZE: {default: 128G}
   RADICALE_VERSION: {default: 3.7.8}
 x-notes: |
   Log in as admin, with the password ADMIN_PASSWORD, and create a calendar or an address book.

@@ -9,7 +9,7 @@ x-settings:
   PUID: {type: number, default: 1000}
   PGID: {type: number, default: 1000}
   SYNC_PORT: {type: number, default: 22000}
-  VOLUME_SIZE: {default: 16G}
+  VOLUME_SIZE: {default: 128G}
   SYNCTHING_MEMORY: {default: 512M}
   SYNCTHING_VERSION: {default: 2.1.3}
 x-notes: |

@@ -7,7 +7,7 @@ x-settings:
   ADMIN_PASSWORD: {type: password}
   DB_PASSWORD: {type: password}
   DB_ROOT_PASSWORD: {type: password}
-  VOLUME_SIZE: {default: 16G}
+  VOLUME_SIZE: {default: 128G}
   WORDPRESS_MEMORY: {default: 768M}
   WORDPRESS_VERSION: {default: 7.1.2}
   MARIADB_VERSION: {default: 11.8.8}

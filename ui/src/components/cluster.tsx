@@ -336,9 +336,16 @@ export function StackTable({
             );
           },
           Links: (stack) => <AppLinks {...stack} />,
-          "If a node fails": ({ survivesNodeLoss: survives }) =>
+          "If a node fails": ({ survivesNodeLoss: survives, failoverObstacles: [obstacle] }: Stack) =>
             survives !== undefined && (
-              <span class="muted nowrap">{survives ? "Fails over" : "No failover"}</span>
+              <>
+                <span class="muted nowrap">{survives ? "Fails over" : "No failover"}</span>
+                {obstacle && obstacle.cause !== "too-few-nodes" && (
+                  <small class="clamped" title={printable(obstacle.message)}>
+                    {printable(obstacle.message)}
+                  </small>
+                )}
+              </>
             ),
           ...(backups
             ? {

@@ -29,9 +29,13 @@ const checkSafety = (node: string): Action => ({
   title: `Is it safe to unplug ${node}?`,
   command: () => pcctl("node safe", node),
   async preview() {
-    const { safe, reasons, pinnedServices, movingVolumes } = await data(
-      api.GET("/v1/nodes/{node}/safety", { params: { path: { node } } }),
-    );
+    const {
+      safe,
+      reasons,
+      pinnedServices,
+      movingVolumes,
+      stoppedStacks = [],
+    } = await data(api.GET("/v1/nodes/{node}/safety", { params: { path: { node } } }));
     return (
       <>
         <Notice
@@ -45,6 +49,15 @@ const checkSafety = (node: string): Action => ({
         {movingVolumes.length > 0 && (
           <Notice tone="info" title="These volumes move to another node, and their services restart there:">
             <p>{movingVolumes.join(", ")}</p>
+          </Notice>
+        )}
+        {stoppedStacks.length > 0 && (
+          <Notice tone="warning" title="These stacks would not fail over:">
+            {stoppedStacks.map(({ name, obstacles }) => (
+              <p>
+                {name}: {obstacles[0]?.message}
+              </p>
+            ))}
           </Notice>
         )}
         {pinnedServices.length > 0 && (

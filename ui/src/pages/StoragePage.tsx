@@ -44,6 +44,42 @@ const heal = (volume: string): Action => ({
       .then(() => "The heal has started."),
 });
 
+const verify = (name: string): Action => ({
+  title: `Verify volume ${name}`,
+  description: "Compares the contents of all copies while its services run. Nothing is changed.",
+  confirm: "Verify",
+  command: () => pcctl("volume verify", name),
+  run: () =>
+    data(api.POST("/v1/block-volumes/verify", { params: { query: { name } } })).then(
+      ({ id }) => `Started operation ${id}.`,
+    ),
+});
+
+function repair({ name, difference }: Schemas["VolumeList.NamedVolume"], nodes: string[]): Action {
+  const differing = difference?.nodes ?? [];
+  const choices = [...nodes.filter((node) => !differing.includes(node)), ...differing];
+  return {
+    title: `Repair volume ${name}`,
+    loses:
+      "Its stack stops while the shards that differ are replaced. Each node saves its copy of them first.",
+    confirm: "Repair",
+    fields: [
+      {
+        name: "keep",
+        label: "Keep",
+        options: Object.fromEntries(
+          choices.map((node) => [node, `The copy on ${node}${differing.includes(node) ? " (differs)" : ""}`]),
+        ),
+      },
+    ],
+    command: ({ keep }) => pcctl("volume resolve", name, "--keep", keep),
+    run: ({ keep = "" }) =>
+      data(api.POST("/v1/block-volumes/{name}/resolve", { params: { path: { name } }, body: { keep } })).then(
+        ({ id }) => `Started operation ${id}.`,
+      ),
+  };
+}
+
 function replicate({ name: volume, bricks }: Schemas["VolumeList.Volume"]): Action {
   const send = (dry_run: boolean, from?: string) =>
     data(
@@ -304,6 +340,9 @@ function Volume({ item }: { item: Item }) {
   );
 }
 
+const blockNodes = ({ volumes }: Schemas["VolumeList"]) =>
+  volumes.filter(({ name }) => name === "blocks").flatMap(({ bricks }) => bricks.map(({ node }) => node));
+
 export function StoragePage() {
   const volumes = useQuery(() => data(api.GET("/v1/volume-status")), refresh.onStatus);
   const named = useQuery(
@@ -356,10 +395,28 @@ export function StoragePage() {
                 Size: ({ sizeBytes }) => (sizeBytes === undefined ? "–" : bytes(sizeBytes)),
                 Used: ({ usedPercent }) => (usedPercent === undefined ? "–" : `${usedPercent}%`),
                 Limit: ({ limitBytes }) => (limitBytes === undefined ? "–" : bytes(limitBytes)),
-                Copies: ({ onlineCopies, copies }) => `${onlineCopies}/${copies}`,
-                Status: ({ state }) => <State value={state} />,
-                Actions: ({ name, state }) => (
+                Copies: (volume) => (
                   <span class="row">
+                    {volume.onlineCopies}/{volume.copies}
+                    {volume.difference && (
+                      <ActionButton
+                        needs="admin"
+                        aria-label={`Repair ${volume.name}`}
+                        action={() => repair(volume, blockNodes(value))}
+                      >
+                        Repair
+                      </ActionButton>
+                    )}
+                  </span>
+                ),
+                Status: ({ state }) => <State value={state} />,
+                Actions: ({ name, state, kind, copies }) => (
+                  <span class="row">
+                    {kind === "block" && copies > 1 && (
+                      <ActionButton needs="admin" aria-label={`Verify ${name}`} action={() => verify(name)}>
+                        Verify
+                      </ActionButton>
+                    )}
                     <ActionButton needs="admin" aria-label={`Move ${name}`} action={() => moveVolume(name)}>
                       Move
                     </ActionButton>

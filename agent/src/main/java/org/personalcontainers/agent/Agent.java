@@ -15,8 +15,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.personalcontainers.agent.backup.RepositoryEndpoints;
+import org.personalcontainers.agent.block.LoopDevices;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
+import org.personalcontainers.agent.docker.registry.ImagePuller;
 import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
 import org.personalcontainers.agent.doctor.SupportFilesEndpoint;
 import org.personalcontainers.agent.exec.ExecEndpoint;
@@ -65,9 +67,11 @@ import org.personalcontainers.agent.system.JvmUpgradeDetectingRunner;
 import org.personalcontainers.agent.upload.ImageLoader;
 import org.personalcontainers.agent.upload.UploadEndpoint;
 import org.personalcontainers.agent.usage.UsageEndpoint;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.image.StandbyImages;
 import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.port.GlusterDaemon;
@@ -77,11 +81,14 @@ import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.process.ProcessCommandRunner;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.gluster.host.BrickFileReader;
+import org.personalcontainers.gluster.host.BrickImage;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.gluster.host.StorageHealthProbe;
 import org.personalcontainers.transport.acceptor.RefusalLog;
@@ -129,6 +136,8 @@ public final class Agent implements AutoCloseable {
   private final NetworkMonitor networkMonitor;
   private final DockerEventWatcher events;
   private final HostFactCollector hostFacts;
+  private final UsageEndpoint usage;
+  private final ImagePuller images;
   private final StatusPoller poller;
   private final UploadEndpoint uploads;
 
@@ -166,13 +175,15 @@ public final class Agent implements AutoCloseable {
     this.recorder = new StepRecorder(log);
     this.jobs = createScheduler(gluster, host);
     this.events = new DockerEventWatcher(paths.dockerSocket(), this::wake);
-    StatusCollector collector = new StatusCollector(node, docker, gluster, host, EXECUTOR);
-    this.poller =
-        new StatusPoller(
-            () -> events.withUnhealthyContainers(collector.get()),
-            jobs::running,
-            new HostConfigFingerprint(paths.root()),
-            StatusPoller.PollTiming.DEFAULT);
+    this.usage = new UsageEndpoint(paths.root(), paths.dockerSocket());
+    this.images =
+        new ImagePuller(
+            paths.dockerSocket(),
+            paths.root(),
+            new ProcessCommandRunner(List.of()),
+            usage,
+            this::wake);
+    this.poller = createPoller();
     fenceStore.problem().ifPresent(log);
     this.revokedKeys = RevokedKeysFile.open(paths.revokedKeys(), log);
     ManagerUnit manager =
@@ -216,6 +227,19 @@ public final class Agent implements AutoCloseable {
               "the JVM was replaced on disk and cannot start processes; restarting the agent");
           restart.run();
         });
+  }
+
+  private StatusPoller createPoller() {
+    StatusCollector collector = new StatusCollector(node, docker, gluster, host, EXECUTOR);
+    return new StatusPoller(
+        () ->
+            events.withUnhealthyContainers(collector.get()).toBuilder()
+                .standby(images.status())
+                .build(),
+        jobs::running,
+        () ->
+            List.of(new HostConfigFingerprint(paths.root()).get(), LoopDevices.usage(paths.root())),
+        StatusPoller.PollTiming.DEFAULT);
   }
 
   private JobScheduler createScheduler(GlusterDaemon gluster, HostSystem host) {
@@ -360,7 +384,7 @@ public final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
             new ObservationEndpoint(fenceStore, poller, revokedKeys, authorizer).route(),
             healthRoute(),
-            new UsageEndpoint(paths.root(), socket).route(),
+            usage.route(),
             new LogEndpoint(socket, largeResponseLock).route(),
             AgentRoute.of(AgentEndpoints.LIST_STACK_TASKS, swarm::stackTasks),
             AgentRoute.of(AgentEndpoints.LIST_NODE_TASKS, swarm::nodeTasks),
@@ -378,6 +402,7 @@ public final class Agent implements AutoCloseable {
             new AgentRoute(AgentEndpoints.EXEC, exec::start),
             AgentRoute.of(AgentEndpoints.SEND_EXEC_INPUT, exec::input),
             AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
+            AgentRoute.of(AgentEndpoints.PULL_IMAGES, (_, request) -> pull(request)),
             AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
             AgentRoute.of(AgentEndpoints.PROBE_INGRESS, swarm::probeIngress),
             AgentRoute.of(
@@ -386,14 +411,14 @@ public final class Agent implements AutoCloseable {
             uploads.route(),
             AgentRoute.of(AgentEndpoints.ADVANCE_JOB, (_, request) -> swarm.advance(request)),
             AgentRoute.of(
-                AgentEndpoints.READ_BRICK_FILES,
-                (_, query) -> BrickFileReader.read(paths.root(), runner, query)),
-            AgentRoute.of(
                 AgentEndpoints.GET_SUPPORT_FILES, _ -> new SupportFilesEndpoint(runner).collect()),
             fenced.wrap(new ManagerMembershipProxy(manager, paths.managerSocket()).route()),
             fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> manager.stop())))
+        .add(Permission.EXECUTE, brickRoutes(runner))
         .add(Permission.EXECUTE, new RepositoryEndpoints().routes())
-        .add(Permission.EXECUTE, new ImageLoader(uploads, socket, paths.root()).routes())
+        .add(
+            Permission.EXECUTE,
+            new ImageLoader(uploads, socket, paths.root(), docker::rememberPlatform).routes())
         .add(
             Permission.ROUTES,
             RoutingSnapshotEndpoint.forDaemon(socket, largeResponseLock).route(),
@@ -413,6 +438,29 @@ public final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.CLAIM, (_, request) -> joinService.claim(request)),
             AgentRoute.of(
                 AgentEndpoints.ADMIT, (_, admission) -> joinService.local().admit(admission)));
+  }
+
+  private AgentRoute[] brickRoutes(CommandRunner runner) {
+    return new AgentRoute[] {
+      AgentRoute.of(
+          AgentEndpoints.READ_BRICK_FILES,
+          (_, query) -> BrickFileReader.read(paths.root(), runner, query)),
+      AgentRoute.of(
+          AgentEndpoints.LIST_DIRTY_SHARDS,
+          (_, query) -> image(query.brick(), query.volume()).dirtyShards()),
+      AgentRoute.of(
+          AgentEndpoints.READ_SHARD_CHECKSUMS,
+          (_, query) ->
+              image(query.brick(), query.volume())
+                  .checksums(query.shard(), paths.root().resolve("run")))
+    };
+  }
+
+  private BrickImage image(HostPath brick, BlockVolumeName volume) {
+    return new BrickImage(
+        new ProcessCommandRunner(List.of()),
+        paths.root().resolve(brick.value().substring(1)),
+        volume);
   }
 
   private AgentRoute diagnosticsRoute(CommandRunner runner) {
@@ -442,6 +490,11 @@ public final class Agent implements AutoCloseable {
         docker.joinToken(
             request.require(AgentEndpoints.SWARM), request.require(AgentEndpoints.ROLE));
     return new SwarmJoinTokenMessage(AgentRoute.known(token).value());
+  }
+
+  private NoBody pull(StandbyImages request) throws IOException {
+    images.update(request);
+    return NoBody.INSTANCE;
   }
 
   private RegistryResponse registry(RegistryRequest request) {

@@ -312,7 +312,7 @@ final class NamedVolumeCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1, 100", "20, 0, 100", "5, 0, 2"})
+  @CsvSource({"1, 1, 100", "130, 0, 500", "5, 0, 2"})
   void failsBeforeStoppingIfTargetHasFilesOrIsTooSmall(long sourceGib, long files, long freeGib)
       throws InterruptedException {
     deploy("x-storage: local");

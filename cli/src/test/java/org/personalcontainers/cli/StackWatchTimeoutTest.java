@@ -77,7 +77,8 @@ final class StackWatchTimeoutTest {
                 Optional.empty(),
                 Optional.of(startPeriodSeconds),
                 List.of(),
-                Optional.empty())));
+                Optional.empty(),
+                List.of())));
   }
 
   private ExitCode watch(CliFixture fixture) {

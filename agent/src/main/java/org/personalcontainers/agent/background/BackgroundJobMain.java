@@ -24,6 +24,7 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.gluster.host.BrickChecksumCalculator;
+import org.personalcontainers.gluster.host.BrickImage;
 import org.personalcontainers.gluster.host.HealJobs;
 import org.personalcontainers.gluster.host.SplitBrainJobs;
 import org.personalcontainers.transport.disk.IoErrorText;
@@ -135,6 +136,11 @@ public final class BackgroundJobMain implements JobContext {
         case BackgroundJob.OverwriteVersions overwrite ->
             new SplitBrainJobs(Path.of("/"), context.runner(), context::progress)
                 .overwrite(overwrite);
+        case BackgroundJob.SaveShards save -> {
+          new BrickImage(context.runner(), Path.of(save.brick().value()), save.volume())
+              .save(save.shards(), Path.of(save.directory().value()), save.isKept());
+          yield "";
+        }
         case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
         case BackgroundJob.ChecksumBrick checksum -> checksumBrick(checksum, context);
         case BackgroundJob.SetMountServers servers -> {

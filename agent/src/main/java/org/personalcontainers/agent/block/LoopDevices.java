@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,11 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.ContainerStopper;
+import org.personalcontainers.agent.mount.ImageClient;
 import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
-import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.port.BlockDevices;
@@ -28,6 +32,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.CachedFact;
+import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.Fact;
 
 /**
@@ -55,8 +60,10 @@ public final class LoopDevices implements BlockDevices {
       Before=docker.service
       """;
 
-  /** Stays free on the bricks, because other volumes can share their disks. */
-  private static final long RESERVE_BYTES = 512L << 20;
+  private static final Pattern BLOCK_COUNT = Pattern.compile("(?m)^Block count: +(\\d+)$");
+  private static final int BLOCK_BYTES = 4096;
+  private static final Pattern CAPABILITIES = Pattern.compile("CapEff:\\s+(\\w+)");
+  private static final int CAP_SYS_RESOURCE = 24;
 
   /** What survives a reboot. */
   public record BlockState(long closedGeneration, BrickFence fence) {}
@@ -64,10 +71,19 @@ public final class LoopDevices implements BlockDevices {
   /**
    * A device of this boot.
    *
-   * @param store the device number of the block store's mount; the image is lost with that mount
+   * @param store the device number of the block store's mount; the volume is detached when that
+   *     mount ends
    * @param errors the file system's count of errors when it was mounted
+   * @param client the process ID of the volume's own Gluster client
+   * @param sizeBytes the size of the file system, which can be less than that of the device
    */
-  public record LoopRecord(long generation, String device, String store, long errors) {}
+  public record LoopRecord(
+      long generation,
+      String device,
+      String store,
+      long errors,
+      Optional<String> client,
+      Optional<Long> sizeBytes) {}
 
   private static final JsonCodec<BlockState> STATE = JsonCodec.stored(BlockState.class);
   private static final JsonCodec<LoopRecord> RECORD = JsonCodec.stored(LoopRecord.class);
@@ -134,17 +150,32 @@ public final class LoopDevices implements BlockDevices {
     if (total == 0) {
       throw new IOException("cannot read the size of " + volume.mountPoint());
     }
-    long used = 100 - 100 * space.getUsableSpace() / total;
-    long size = 512 * Long.parseLong(files.readPseudoFile(sysfs(record, "size")).strip());
-    // After an interrupted growth the device is larger than its file system, and the step must
-    // repeat.
-    boolean resized = total > size / 4 * 3;
+
+    long size = record.sizeBytes().isPresent() ? record.sizeBytes().get() : deviceBytes(record);
     return new BlockStatus.Device(
-        record.generation(), BlockStatus.State.MOUNTED, resized ? size : total, (int) used / 5 * 5);
+        record.generation(), BlockStatus.State.MOUNTED, size, usedPercent(space));
+  }
+
+  private static int usedPercent(File space) {
+    return (int) (100 - 100 * space.getUsableSpace() / Math.max(1, space.getTotalSpace())) / 5 * 5;
+  }
+
+  /** Returns a cheap value that changes as the volumes fill, so that they grow in time. */
+  public static List<Integer> usage(Path root) {
+    File[] volumes =
+        root.resolve(BlockVolumeName.MOUNT_ROOT.value().substring(1)).toFile().listFiles();
+    return volumes == null
+        ? List.of()
+        : Stream.of(volumes).sorted().map(LoopDevices::usedPercent).toList();
+  }
+
+  private long deviceBytes(LoopRecord record) throws IOException {
+    return 512 * Long.parseLong(files.readPseudoFile(sysfs(record, "size")).strip());
   }
 
   private boolean isWritable(BlockVolumeName volume, LoopRecord record) throws IOException {
     return storeDevice().equals(Optional.of(record.store()))
+        && record.client().stream().allMatch(client(volume)::isRunning)
         && mountAt(volume.mountPoint())
             .filter(mount -> mount.source().equals(record.device()) && !mount.isReadOnly())
             .isPresent()
@@ -158,7 +189,12 @@ public final class LoopDevices implements BlockDevices {
   }
 
   @Override
-  public DaemonResult attach(BlockVolumeName volume, long generation, Optional<Long> createBytes) {
+  public DaemonResult attach(
+      BlockVolumeName volume,
+      long generation,
+      Optional<Long> createBytes,
+      DirtyShards dirty,
+      Optional<HostPath> savedShards) {
     return attempt(
         () -> {
           synchronized (lock) {
@@ -177,7 +213,7 @@ public final class LoopDevices implements BlockDevices {
             attaching.put(volume, generation);
           }
           try {
-            return attachImage(volume, generation, createBytes);
+            return attachImage(volume, generation, createBytes, dirty, savedShards);
           } finally {
             synchronized (lock) {
               attaching.remove(volume);
@@ -186,115 +222,224 @@ public final class LoopDevices implements BlockDevices {
         });
   }
 
+  /** Ends the volume's Gluster client and device again, unless the volume is mounted. */
   private DaemonResult attachImage(
-      BlockVolumeName volume, long generation, Optional<Long> createBytes) throws IOException {
+      BlockVolumeName volume,
+      long generation,
+      Optional<Long> createBytes,
+      DirtyShards dirty,
+      Optional<HostPath> savedShards)
+      throws IOException {
     Optional<String> store = storeDevice();
     if (store.isEmpty()) {
       return new DaemonResult.Busy("volume " + BlockVolumeName.STORE + " is not mounted");
     }
-    String image = volume.image().value();
-    // Unlike a test for the file, this fails if the block store returns an error.
-    if (run("find", BlockVolumeName.STORE_MOUNT.value(), "-maxdepth", "1", "-name", volume + ".img")
-        .isBlank()) {
-      Optional<DaemonResult> refusal =
-          createBytes.isEmpty()
-              ? Optional.of(new DaemonResult.Rejected("the image " + image + " is missing"))
-              : checkSpace(createBytes.get());
-      if (refusal.isPresent()) {
-        return refusal.get();
-      }
-      create(image, generation, createBytes.orElseThrow());
-    }
-    LoopRecord record = setUp(volume, generation, store.get());
     try {
-      DaemonResult checked = check(volume, record);
+      String client = client(volume).start(state().fence().nodes());
+      ImageFile image = image(volume);
+      if (!image.exists()) {
+        DaemonResult created =
+            createBytes.isEmpty()
+                ? new DaemonResult.Rejected("the image " + volume.image() + " is missing")
+                : image.create(generation, createBytes.get());
+        if (!(created instanceof DaemonResult.Done)) {
+          return created;
+        }
+      }
+      LoopRecord record = setUp(volume, generation, store.get(), client);
+      // An image from before sharding is also safe if the device sends no requests to zero a range.
+      boolean discardIsOff = tune(record);
+      if (!image.refusesToZeroRanges()
+          && (!discardIsOff || deviceBytes(record) <= BlockVolumeName.SHARD_BYTES)) {
+        return ImageFile.notSharding();
+      }
+      rewriteShards(record, dirty, savedShards);
+      DaemonResult checked = prepareFileSystem(volume, record);
       if (checked instanceof DaemonResult.Done) {
         mount(volume, record);
-        record = new LoopRecord(generation, record.device(), record.store(), errors(record));
-        files.write(RECORDS + volume, RECORD.writePretty(record));
+        recordMounted(volume, record, errors(record));
       }
       return checked;
     } finally {
-      if (!isWritable(volume, record)) {
-        tearDown(volume, record, false);
+      Optional<LoopRecord> record = record(volume);
+      if (record.isEmpty()) {
+        client(volume).stop();
+      } else if (!isWritable(volume, record.get())) {
+        tearDown(volume, record.get(), false);
       }
     }
   }
 
-  /** Formats another file and links it, because a link never replaces an existing image. */
-  private void create(String image, long generation, long bytes) throws IOException {
-    String temporary = image + ".new-" + generation;
-    run("chmod", "700", BlockVolumeName.STORE_MOUNT.value());
-    // After a crash, such a file can be a second name of an image, so it is never reused.
-    run("sh", "-c", "rm -f -- \"$1\".new-*", "sh", image);
-    try {
-      run("fallocate", "--length", Long.toString(bytes), temporary);
-      run(
-          "mkfs.ext4",
-          "-q",
-          "-T",
-          "default",
-          "-b",
-          "4096",
-          // One inode for each block, so that small files cannot fill a volume before it grows.
-          "-i",
-          "4096",
-          "-m",
-          "0",
-          "-E",
-          "nodiscard,assume_storage_prezeroed=1",
-          temporary);
-      run("sync", temporary);
-      run("ln", temporary, image);
-      run("sync", BlockVolumeName.STORE_MOUNT.value());
-    } finally {
-      runner.run(TIMEOUT, List.of("rm", "-f", temporary));
-    }
+  private ImageClient client(BlockVolumeName volume) {
+    return new ImageClient(files, runner, volume);
   }
 
-  /** Gluster reports the free space of the fullest brick. */
-  private Optional<DaemonResult> checkSpace(long bytes) throws IOException {
-    String[] fields =
-        run("stat", "--file-system", "--format=%a %S", BlockVolumeName.STORE_MOUNT.value())
-            .strip()
-            .split(" ", -1);
-    long free = Long.parseLong(fields[0]) * Long.parseLong(fields[1]);
-    return free - RESERVE_BYTES >= bytes
-        ? Optional.empty()
-        : Optional.of(
-            new DaemonResult.Rejected(
-                "the bricks of volume %s have less than %s free"
-                    .formatted(BlockVolumeName.STORE, ByteSizes.format(bytes + RESERVE_BYTES))));
+  /** An earlier version of the agent attached the volume through the block store's own mount. */
+  private ImageFile image(BlockVolumeName volume) throws IOException {
+    return new ImageFile(
+        runner,
+        mountAt(volume.clientMount()).isPresent()
+            ? client(volume).image()
+            : volume.image().value());
+  }
+
+  private void recordMounted(BlockVolumeName volume, LoopRecord record, long errors)
+      throws IOException {
+    files.write(
+        RECORDS + volume,
+        RECORD.writePretty(
+            new LoopRecord(
+                record.generation(),
+                record.device(),
+                record.store(),
+                errors,
+                record.client(),
+                fileSystemBytes(record))));
   }
 
   /** Synchronized, so that two volumes do not choose the same free device. */
-  private synchronized LoopRecord setUp(BlockVolumeName volume, long generation, String store)
-      throws IOException {
-    LoopRecord record = new LoopRecord(generation, run("losetup", "--find").strip(), store, 0);
+  private synchronized LoopRecord setUp(
+      BlockVolumeName volume, long generation, String store, String client) throws IOException {
+    LoopRecord record =
+        new LoopRecord(
+            generation,
+            run("losetup", "--find").strip(),
+            store,
+            0,
+            Optional.of(client),
+            Optional.empty());
     files.write(RECORDS + volume, RECORD.writePretty(record));
-    try {
-      run(
-          "losetup",
-          "--direct-io=on",
-          "--sector-size",
-          "4096",
-          record.device(),
-          volume.image().value());
-      if (!files.readPseudoFile(sysfs(record, "loop/dio")).strip().equals("1")) {
-        throw new IOException("the kernel does not use direct I/O for " + volume.image());
-      }
-    } catch (IOException e) {
-      tearDown(volume, record, false);
-      throw e;
+    run(
+        "losetup",
+        "--direct-io=on",
+        "--sector-size",
+        "4096",
+        record.device(),
+        client(volume).image());
+    if (!files.readPseudoFile(sysfs(record, "loop/dio")).strip().equals("1")) {
+      throw new IOException("the kernel does not use direct I/O for " + volume.image());
     }
-    // Otherwise fstrim would give the image's reserved space back to the bricks.
-    runner.run(TIMEOUT, List.of("tee", sysfs(record, "queue/discard_max_bytes")), "0");
     return record;
   }
 
+  /**
+   * Limits the device's unwritten pages, so that a large copy neither takes the memory that Gluster
+   * needs to write them, nor outruns the volume's growth. Turns off discard, with which fstrim
+   * would give the image's space back to the bricks, and returns whether that worked. A container
+   * node can change none of these.
+   */
+  private boolean tune(LoopRecord record) {
+    set(record, "bdi/max_ratio", "10");
+    set(record, "bdi/strict_limit", "1");
+    return set(record, "queue/discard_max_bytes", "0");
+  }
+
+  private boolean set(LoopRecord record, String attribute, String value) {
+    return runner.run(TIMEOUT, List.of("tee", sysfs(record, attribute)), value)
+            instanceof CommandRunner.Exited(int code, _, _)
+        && code == 0;
+  }
+
+  /**
+   * Writes each shard to all bricks that are online, which also marks the others as outdated. A
+   * later heal can therefore not change what the file system has read.
+   */
+  private void rewriteShards(LoopRecord record, DirtyShards dirty, Optional<HostPath> saved)
+      throws IOException {
+    for (int shard : dirty.numbers()) {
+      writeShard(record, shard, record.device(), shard, "iflag=direct");
+    }
+    // After the first time, the shards would undo what e2fsck has changed.
+    if (saved.isPresent() && !files.exists(saved.get() + ".applied")) {
+      List<String> names = files.list(saved.get().value());
+      if (names.isEmpty()) {
+        throw new IOException("the saved shards in " + saved.get() + " are missing");
+      }
+      for (String name : names) {
+        writeShard(
+            record,
+            Integer.parseInt(name),
+            saved.get().resolve(name).value(),
+            0,
+            "iflag=fullblock");
+      }
+      files.write(saved.get() + ".applied", "");
+    }
+  }
+
+  /** A shard beyond the end remains from an interrupted growth, and has no data. */
+  private void writeShard(
+      LoopRecord record, int shard, String source, int sourceShard, String readMode)
+      throws IOException {
+    long offset = shard * BlockVolumeName.SHARD_BYTES;
+    long bytes = Math.min(BlockVolumeName.SHARD_BYTES, deviceBytes(record) - offset);
+    if (bytes > 0) {
+      run(
+          "dd",
+          "if=" + source,
+          "of=" + record.device(),
+          "bs=4M",
+          "skip=" + sourceShard * BlockVolumeName.SHARD_BYTES,
+          "seek=" + offset,
+          "count=" + bytes,
+          readMode + ",skip_bytes,count_bytes",
+          "oflag=direct,seek_bytes",
+          "conv=notrunc,fsync");
+    }
+  }
+
+  /**
+   * Checks the file system, and completes a growth that this node cannot do while it is mounted.
+   */
+  private DaemonResult prepareFileSystem(BlockVolumeName volume, LoopRecord record)
+      throws IOException {
+    long size = fileSystemBytes(record).orElse(0L);
+    if (deviceBytes(record) < size) {
+      // The bricks can disagree on the size after a crash during a growth. The shards are there.
+      image(volume).setSize(size);
+      run("losetup", "--set-capacity", record.device());
+    }
+    boolean grows =
+        size > 0
+            && deviceBytes(record) - size >= BlockVolumeName.SHARD_BYTES
+            && !resizesMountedVolumes();
+    DaemonResult checked = check(volume, record, grows);
+    if (grows && checked instanceof DaemonResult.Done) {
+      image(volume).extend(size, deviceBytes(record));
+      commands.runChecked(CHECK_TIMEOUT, List.of("resize2fs", record.device()), "");
+    }
+    return checked;
+  }
+
+  /** Returns empty if the superblock cannot be read. */
+  private Optional<Long> fileSystemBytes(LoopRecord record) {
+    return runner.run(TIMEOUT, List.of("dumpe2fs", "-h", record.device()))
+            instanceof CommandRunner.Exited(_, String output, _)
+        ? BLOCK_COUNT
+            .matcher(output)
+            .results()
+            .findFirst()
+            .map(count -> BLOCK_BYTES * Long.parseLong(count.group(1)))
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean resizesMountedVolumes() {
+    try {
+      return CAPABILITIES
+          .matcher(files.readPseudoFile("/proc/1/status"))
+          .results()
+          .allMatch(mask -> new BigInteger(mask.group(1), 16).testBit(CAP_SYS_RESOURCE));
+    } catch (IOException unknown) {
+      return true;
+    }
+  }
+
   /** Exit codes 1 and 2 mean that e2fsck repaired something, and 4 that errors remain. */
-  private DaemonResult check(BlockVolumeName volume, LoopRecord record) throws IOException {
-    return switch (runner.run(CHECK_TIMEOUT, List.of("e2fsck", "-p", record.device()))) {
+  private DaemonResult check(BlockVolumeName volume, LoopRecord record, boolean fully)
+      throws IOException {
+    return switch (runner.run(
+        CHECK_TIMEOUT, List.of("e2fsck", fully ? "-fp" : "-p", record.device()))) {
       case CommandRunner.Exited(int code, _, _) when code < 4 -> new DaemonResult.Done();
       case CommandRunner.Exited(_, String output, String errors) -> {
         // Throws if the block store is the cause, so that the step is repeated.
@@ -377,6 +522,7 @@ public final class LoopDevices implements BlockDevices {
     if (isSetUp(volume, record)) {
       throw new IOException(record.device() + " of volume " + volume + " is still in use");
     }
+    client(volume).stop();
     files.remove(RECORDS + volume);
   }
 
@@ -400,27 +546,46 @@ public final class LoopDevices implements BlockDevices {
           if (record.isEmpty() || !isWritable(volume, record.get())) {
             return new DaemonResult.Outdated("volume " + volume + " is not mounted on this node");
           }
-          long missing =
-              sizeBytes
-                  - Long.parseLong(run("stat", "--format=%s", volume.image().value()).strip());
-          if (missing > 0) {
-            Optional<DaemonResult> refusal = checkSpace(missing);
-            if (refusal.isPresent()) {
-              return refusal.get();
+          long size =
+              fileSystemBytes(record.get())
+                  .orElseThrow(() -> new IOException("cannot read the size of volume " + volume));
+          if (size < sizeBytes) {
+            DaemonResult extended = image(volume).extend(size, sizeBytes);
+            if (!(extended instanceof DaemonResult.Done)) {
+              return extended;
             }
-            run(
-                "fallocate",
-                "--offset",
-                Long.toString(sizeBytes - missing),
-                "--length",
-                Long.toString(missing),
-                volume.image().value());
-            run("sync", volume.image().value());
+            if (!resizesMountedVolumes()) {
+              return attachAgain(volume, record.get());
+            }
+            run("losetup", "--set-capacity", record.get().device());
+            commands.runChecked(CHECK_TIMEOUT, List.of("resize2fs", record.get().device()), "");
           }
-          run("losetup", "--set-capacity", record.get().device());
-          commands.runChecked(CHECK_TIMEOUT, List.of("resize2fs", record.get().device()), "");
+          recordMounted(volume, record.get(), record.get().errors());
           return new DaemonResult.Done();
         });
+  }
+
+  /** The volume counts as attaching meanwhile, so that the leader does not take it away. */
+  private DaemonResult attachAgain(BlockVolumeName volume, LoopRecord record) throws IOException {
+    synchronized (lock) {
+      attaching.put(volume, record.generation());
+    }
+    try {
+      if (!docker.using(volume.dockerVolume()).isEmpty()
+          || !(runner.run(TIMEOUT, List.of("umount", volume.mountPoint().value()))
+                  instanceof CommandRunner.Exited(int code, _, _)
+              && code == 0)) {
+        return new DaemonResult.Rejected(
+            "this node cannot resize a mounted file system, so it grows when it is attached again");
+      }
+      tearDown(volume, record, false);
+      return attachImage(
+          volume, record.generation(), Optional.empty(), DirtyShards.NONE, Optional.empty());
+    } finally {
+      synchronized (lock) {
+        attaching.remove(volume);
+      }
+    }
   }
 
   /** The fence is reported only after it is saved, loaded, and has ended the connections. */

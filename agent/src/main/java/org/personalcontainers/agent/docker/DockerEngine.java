@@ -41,6 +41,7 @@ import org.personalcontainers.agent.docker.swarm.SwarmSettingsUpdater;
 import org.personalcontainers.agent.docker.swarm.UnderlayInterface;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
@@ -429,6 +430,11 @@ public final class DockerEngine implements DockerDaemon {
           stacks.deploy(name, pinned, registries, deferred);
       case Fact.Unknown<RenderedStack>(String reason) -> new DaemonResult.Busy(reason);
     };
+  }
+
+  /** Records the platform of an image that no registry has. */
+  public void rememberPlatform(ImageReference image, String platform) {
+    registry.remember(image.value(), new RegistryResponse.Manifest("", List.of(platform)));
   }
 
   /** Executes a registry request of the leader. */

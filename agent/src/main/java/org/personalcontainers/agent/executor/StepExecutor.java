@@ -10,6 +10,7 @@ import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickFence;
+import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
@@ -34,6 +35,7 @@ public final class StepExecutor {
   private final NodeStorageStepExecutor localStorage;
   private final RecoveryStepExecutor recovery;
   private final HostSystem system;
+  private final DirtyShards dirtyShards;
 
   /**
    * Creates an executor for one step request.
@@ -53,6 +55,7 @@ public final class StepExecutor {
     this.swarm = new SwarmStepExecutor(docker);
     this.recovery = new RecoveryStepExecutor(docker, gluster);
     this.system = host;
+    this.dirtyShards = payload.dirtyShards().orElse(DirtyShards.NONE);
     this.networks = new NetworkStepExecutor(docker);
     this.stacks = new StackStepExecutor(docker, host, payload);
     this.pool = new GlusterPoolStepExecutor(node, gluster, host);
@@ -66,7 +69,8 @@ public final class StepExecutor {
     }
     return switch (step) {
       case HostStep hostStep -> host.execute(hostStep);
-      case BlockStep blockStep -> new BlockStepExecutor(system.blocks()).execute(blockStep);
+      case BlockStep blockStep ->
+          new BlockStepExecutor(system.blocks(), dirtyShards).execute(blockStep);
       case SwarmStep swarmStep -> execute(swarmStep);
       case StorageStep.PoolStep poolStep -> pool.execute(poolStep);
       case StorageStep.RestorePeer restore -> localStorage.restorePeer(restore);
@@ -109,15 +113,15 @@ public final class StepExecutor {
   }
 
   /** Executes steps that change block volumes. The port checks their generations. */
-  private record BlockStepExecutor(BlockDevices devices) {
+  private record BlockStepExecutor(BlockDevices devices, DirtyShards dirty) {
     private static final String FREE_SPACE =
         "free up space on the brick disks, or delete unused volumes; see: pcctl volume ls";
 
     StepResult execute(BlockStep step) {
       return switch (step) {
-        case BlockStep.AttachVolume(_, var volume, long generation, var createBytes) ->
+        case BlockStep.AttachVolume(_, var volume, long generation, var createBytes, var saved) ->
             StepResults.from(
-                devices.attach(volume, generation, createBytes),
+                devices.attach(volume, generation, createBytes, dirty, saved),
                 createBytes.isPresent()
                     ? FREE_SPACE
                     : "restore it from a backup; or stop its stack, copy the image and repair it by hand"
@@ -126,7 +130,12 @@ public final class StepExecutor {
         case BlockStep.DetachVolume(_, var volume, long generation) ->
             StepResults.from(devices.detach(volume, generation));
         case BlockStep.GrowVolume(_, var volume, long generation, long sizeBytes) ->
-            StepResults.from(devices.grow(volume, generation, sizeBytes), FREE_SPACE);
+            StepResults.from(
+                devices.grow(volume, generation, sizeBytes),
+                devices.resizesMountedVolumes()
+                    ? FREE_SPACE
+                    : "to attach it again, run pcctl stack stop and then pcctl stack start for its stack; if the bricks are full, "
+                        + FREE_SPACE);
         case BlockStep.WriteBrickFence(_, BrickFence fence) ->
             StepResults.from(devices.fence(fence));
       };

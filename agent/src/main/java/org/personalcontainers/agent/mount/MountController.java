@@ -19,6 +19,7 @@ import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
@@ -100,6 +101,7 @@ public final class MountController {
     mountPoints.removeIf(
         mountPoint ->
             mountPoint.isBelow(HEAL_MOUNT_ROOT)
+                || mountPoint.isBelow(BlockVolumeName.CLIENT_ROOT)
                 || mountPoint.value().startsWith(HOOK_MOUNT_PREFIX));
     mountPoints.addAll(managedMountPoints());
     return mountPoints;

@@ -104,6 +104,7 @@ public final class StatusCollector implements Supplier<NodeStatus> {
         Optional.of(
             Stream.of(host, membership, cluster, ranges, pool, volumes, bricks, mounts)
                 .anyMatch(FactProbe::hasTimedOut)),
-        blocksResult.get().ifKnown());
+        blocksResult.get().ifKnown(),
+        Optional.empty());
   }
 }

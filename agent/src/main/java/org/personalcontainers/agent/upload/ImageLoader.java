@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -52,13 +53,24 @@ public final class ImageLoader {
   private final UploadEndpoint uploads;
   private final DockerApiClient docker;
   private final Path scratch;
+  private final BiConsumer<ImageReference, String> onPlatform;
   private final Map<String, Image> images = new ConcurrentHashMap<>();
   private final Map<String, Instant> retries = new HashMap<>();
   private final Set<ImageReference> toDelete = ConcurrentHashMap.newKeySet();
   private volatile Optional<String> error = Optional.empty();
   private @Nullable Thread worker;
 
-  public ImageLoader(UploadEndpoint uploads, Path dockerSocket, Path root) {
+  /**
+   * Creates a loader.
+   *
+   * @param onPlatform receives the platform of each image that it finds, such as linux/arm64
+   */
+  public ImageLoader(
+      UploadEndpoint uploads,
+      Path dockerSocket,
+      Path root,
+      BiConsumer<ImageReference, String> onPlatform) {
+    this.onPlatform = onPlatform;
     this.uploads = uploads;
     this.docker = new DockerApiClient(dockerSocket, Duration.ofSeconds(30));
     this.scratch = root.resolve("var/lib/personal-containers/agent/image");
@@ -136,6 +148,7 @@ public final class ImageLoader {
           || !known.pushedAt().equals(tag.getValue())
           || (!local.contains(known.name().value()) && !retries.containsKey(tag.getKey()))) {
         PushedImage image = directory.read(tag.getKey());
+        onPlatform.accept(image.reference(), "linux/" + image.architecture());
         State state =
             !image.architecture().equals(ARCHITECTURE)
                 ? State.OTHER_ARCHITECTURE

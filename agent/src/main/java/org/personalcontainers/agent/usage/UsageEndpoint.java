@@ -48,7 +48,7 @@ public final class UsageEndpoint {
     return AgentRoute.of(AgentEndpoints.GET_USAGE, _ -> read());
   }
 
-  UsageCounters read() throws IOException {
+  public UsageCounters read() throws IOException {
     List<UsageCounters.Container> running = containers.read();
     String uptime = KernelFile.read(root.resolve("proc/uptime")).text().split(" ", -1)[0];
     List<String> cpuLines =

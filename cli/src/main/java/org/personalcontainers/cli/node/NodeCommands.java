@@ -290,7 +290,14 @@ public final class NodeCommands {
             ? new TextTable(List.of())
             : bulletList(
                 "These services can run only on " + response.node() + ", and stop while it is off:",
-                pinned));
+                pinned),
+        response.stoppedStacks().isEmpty()
+            ? new TextTable(List.of())
+            : bulletList(
+                "These stacks would not fail over:",
+                response.stoppedStacks().stream()
+                    .map(stack -> stack.name() + ": " + stack.obstacles().getFirst().message())
+                    .toList()));
   }
 
   private static TextTable bulletList(String heading, List<String> items) {

@@ -14,6 +14,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.status.FailoverObstacle;
 
 /** Formats stacks and their services as tables and progress lines. */
 public final class StackTables {
@@ -68,7 +69,7 @@ public final class StackTables {
   }
 
   static TextTable stacks(StackList stacks) {
-    var rows = TextTable.builder("NAME", "STATUS", "SERVICES", "SOURCE", "MESSAGE");
+    var rows = TextTable.builder("NAME", "STATUS", "SERVICES", "FAILS OVER", "SOURCE", "MESSAGE");
     for (StackList.Stack stack : stacks.stacks()) {
       long running =
           stack.services().stream()
@@ -82,10 +83,20 @@ public final class StackTables {
           stack.name().value(),
           status(stacks, stack),
           running + "/" + stack.services().size(),
+          stack.survivesNodeLoss().map(yes -> yes ? "Yes" : "No").orElse("-"),
           stack.source().map(source -> source.by() + ", " + source.file()).orElse(""),
-          message(stack.note(), stacks, stack));
+          message(stack.note().isEmpty() ? failoverNote(stack) : stack.note(), stacks, stack));
     }
     return rows.build();
+  }
+
+  /** A small cluster is no news for each of its stacks. */
+  private static String failoverNote(StackList.Stack stack) {
+    return stack.failoverObstacles().stream()
+        .findFirst()
+        .filter(it -> it.cause() != FailoverObstacle.Cause.TOO_FEW_NODES)
+        .map(it -> "no failover: " + it.message())
+        .orElse("");
   }
 
   /** Returns the first finding of the stack or else the note, followed by its image updates. */

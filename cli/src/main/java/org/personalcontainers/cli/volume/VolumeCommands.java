@@ -46,7 +46,8 @@ public final class VolumeCommands {
             "Show the health, capacity and bricks (data copies) of volumes",
             VolumeCommands::statusCommand)
         .add("heal", "Update the outdated copies of a volume's files", VolumeCommands::healCommand)
-        .add("resolve", "List and resolve files in split-brain", VolumeResolveCommand::command)
+        .add("verify", "Compare the copies of block volumes", VolumeVerifyCommand::command)
+        .add("resolve", "List and resolve conflicting copies", VolumeResolveCommand::command)
         .add(
             "replicate",
             "Turn a local volume into a replicated one",

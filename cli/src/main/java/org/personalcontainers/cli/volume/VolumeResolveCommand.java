@@ -15,6 +15,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.SplitBrainList;
 import org.personalcontainers.core.api.SplitBrainResolution;
+import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.VolumeFilePath;
@@ -36,11 +37,15 @@ final class VolumeResolveCommand {
             With --keep, the command asks for an approval. Each node then saves its other versions
             next to its brick, before they are overwritten. With --all, files for which the rule
             selects no version are skipped, and the exit code is 5.
+
+            For a block volume, it shows what "pcctl volume verify" has found. With --keep NODE, it
+            stops the stack, saves the shards that differ, and replaces them with that node's copy.
             """)
         .examples(
             "pcctl volume resolve docker",
             "pcctl volume resolve docker /config/app.yml --keep pi2",
-            "pcctl volume resolve docker --all --keep newest --dry-run")
+            "pcctl volume resolve docker --all --keep newest --dry-run",
+            "pcctl volume resolve gitea_data --keep pi1")
         .flag("Resolve all files in split-brain", ALL)
         .option("VERSION", "Version to keep: newest, largest or a node name", KEEP)
         .add(CliOptions.yes(), CliOptions.dryRun())
@@ -51,6 +56,16 @@ final class VolumeResolveCommand {
   }
 
   private static ExitCode run(Invocation cli) {
+    Optional<VolumeList.NamedVolume> block =
+        cli.hasArgument(1) || cli.isSet(ALL)
+            ? Optional.empty()
+            : VolumeVerifyCommand.find(cli, cli.argument(0));
+    if (block.isPresent()) {
+      return cli.isSet(KEEP)
+          ? VolumeVerifyCommand.resolve(
+              cli, block.get(), CliOptions.parse(cli.option(KEEP, ""), NodeName::new))
+          : VolumeVerifyCommand.showDifference(cli, block.get());
+    }
     VolumeName volume = VolumeCommands.volumeName(cli);
     Optional<VolumeFilePath> path;
     Optional<SplitBrainResolution.Request> request;

@@ -173,6 +173,24 @@ public final class ApiEndpoints {
           .parameters(ApiParameters.VOLUME_OR_PATH, DRY_RUN)
           .body(VolumeMove.Request.class)
           .returns(VolumeMove.class);
+  public static final ApiEndpoint<NoBody, OperationList.Item> VERIFY_BLOCK_VOLUMES =
+      declare(
+              "POST",
+              "/v1/block-volumes/verify",
+              "Start an operation that compares the copies of one or all block volumes; it fails if they differ")
+          .role(ADMIN)
+          .parameters(ApiParameters.BLOCK_VOLUME, DRY_RUN)
+          .returns(OperationList.Item.class);
+  public static final ApiEndpoint<CopyDifference.Resolution, OperationList.Item>
+      RESOLVE_BLOCK_VOLUME =
+          declare(
+                  "POST",
+                  "/v1/block-volumes/{name}/resolve",
+                  "Start an operation that stops the stack, saves the shards that differ, and replaces them with one node's copy")
+              .role(ADMIN)
+              .parameters(ApiParameters.BLOCK_VOLUME, DRY_RUN)
+              .body(CopyDifference.Resolution.class)
+              .returns(OperationList.Item.class);
   public static final ApiEndpoint<NoBody, OperationList.Item> DELETE_NAMED_VOLUME =
       declare(
               "DELETE",

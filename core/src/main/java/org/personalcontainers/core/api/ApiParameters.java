@@ -8,6 +8,7 @@ import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SecretName;
@@ -26,6 +27,12 @@ public final class ApiParameters {
           "name",
           String.class,
           "Name of a named volume, or path of a directory on the shared volume; required");
+  public static final ApiParameter<BlockVolumeName> BLOCK_VOLUME =
+      new ApiParameter<>(
+          "name",
+          BlockVolumeName.class,
+          "Name of a block volume",
+          "to list volumes, run: pcctl volume ls");
   public static final ApiParameter<NodeName> SUCCESSOR =
       new ApiParameter<>(
           "successor",

@@ -30,7 +30,9 @@ public record OperationList(List<Item> operations) {
     TEST_RESTORE,
     PRUNE_BACKUPS,
     MAINTAIN_NODES,
-    REBALANCE
+    REBALANCE,
+    VERIFY_VOLUME,
+    RESOLVE_VOLUME
   }
 
   /**

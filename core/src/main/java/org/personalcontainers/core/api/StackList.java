@@ -12,6 +12,7 @@ import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.status.FailoverObstacle;
 
 /**
  * All stacks, including those that were deployed directly with Docker.
@@ -81,7 +82,9 @@ public record StackList(
    * @param startPeriodSeconds the longest time that the start periods of health checks give one of
    *     its services, whose replicas may start in turn; empty if it has no start period
    * @param ports the published ports, such as 8080/tcp
-   * @param survivesNodeLoss whether other nodes can run it with its data; empty if that is unknown
+   * @param survivesNodeLoss whether it would come back if any one node died now; empty if that is
+   *     unknown
+   * @param failoverObstacles why it would not
    */
   public record Stack(
       StackName name,
@@ -93,7 +96,8 @@ public record StackList(
       Optional<HealthGate> health,
       Optional<Long> startPeriodSeconds,
       @StoredDefault("[]") List<String> ports,
-      Optional<Boolean> survivesNodeLoss) {
+      Optional<Boolean> survivesNodeLoss,
+      @StoredDefault("[]") List<FailoverObstacle> failoverObstacles) {
     public Stack {
       services = List.copyOf(services);
       urls = List.copyOf(urls);
@@ -116,7 +120,8 @@ public record StackList(
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
     }
   }
 

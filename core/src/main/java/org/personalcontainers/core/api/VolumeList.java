@@ -29,6 +29,7 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
    * @param limitBytes the size to which a block volume can grow
    * @param copies the copies that it is configured to have
    * @param onlineCopies the copies whose brick or node responds
+   * @param difference what the last comparison of a block volume's copies has found
    */
   public record NamedVolume(
       String name,
@@ -40,7 +41,8 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
       Optional<Long> limitBytes,
       int copies,
       int onlineCopies,
-      NamedState state) {
+      NamedState state,
+      Optional<CopyDifference> difference) {
     public static NamedVolume local(
         String name,
         NodeName node,
@@ -57,7 +59,8 @@ public record VolumeList(List<Volume> volumes, List<NamedVolume> named) {
           Optional.empty(),
           1,
           state == NamedState.UNREACHABLE ? 0 : 1,
-          state);
+          state,
+          Optional.empty());
     }
   }
 

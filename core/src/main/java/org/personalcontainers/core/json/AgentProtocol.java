@@ -12,6 +12,7 @@ import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.image.RegistryRequest.ApplyCredentials;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.StepResult;
 
@@ -24,6 +25,7 @@ public final class AgentProtocol {
   private static final String STORAGE = "storage";
   private static final String REGISTRIES = "registries";
   private static final String REPOSITORY = "repository";
+  private static final String DIRTY_SHARDS = "dirtyShards";
   private static final String TOKEN = "token";
   private static final String STACK = "stack";
   private static final String CERTIFICATES = "certificates";
@@ -63,6 +65,9 @@ public final class AgentProtocol {
     payload
         .repository()
         .ifPresent(access -> fields.put(REPOSITORY, tree(RepositoryAccess.class, access)));
+    payload
+        .dirtyShards()
+        .ifPresent(shards -> fields.put(DIRTY_SHARDS, tree(DirtyShards.class, shards)));
     if (!payload.registries().isEmpty()) {
       fields.put(
           REGISTRIES, tree(ApplyCredentials.class, new ApplyCredentials(payload.registries())));
@@ -119,7 +124,8 @@ public final class AgentProtocol {
                 .map(ApplyCredentials::credentials)
                 .orElse(List.of()),
             optionalField(fields, STORAGE).map(storage -> read(StorageCertificates.class, storage)),
-            optionalField(fields, REPOSITORY).map(access -> read(RepositoryAccess.class, access)));
+            optionalField(fields, REPOSITORY).map(access -> read(RepositoryAccess.class, access)),
+            optionalField(fields, DIRTY_SHARDS).map(shards -> read(DirtyShards.class, shards)));
     return new StepEnvelope(request(fields.getOrDefault("request", new JsonValue.Null())), payload);
   }
 

@@ -9,9 +9,10 @@ import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.status.DirtyShards;
 
 /**
- * Secret data that is sent along with a step.
+ * Data that is sent along with a step, because it is secret or must be current at dispatch.
  *
  * @param token the swarm join token for a join step, fetched from a swarm manager just before
  *     dispatch
@@ -20,6 +21,7 @@ import org.personalcontainers.core.image.RegistryCredential;
  * @param registries the registry credentials for a deploy step
  * @param storage the certificates for Gluster
  * @param repository the credentials for a backup job
+ * @param dirtyShards the shards that an attach step must rewrite
  */
 public record StepPayload(
     Optional<SwarmJoinTokenMessage> token,
@@ -27,36 +29,47 @@ public record StepPayload(
     Optional<CertificateBundle> certificates,
     List<RegistryCredential> registries,
     Optional<StorageCertificates> storage,
-    Optional<RepositoryAccess> repository) {
+    Optional<RepositoryAccess> repository,
+    Optional<DirtyShards> dirtyShards) {
   public static final StepPayload NONE =
-      new StepPayload(empty(), empty(), empty(), List.of(), empty(), empty());
+      new StepPayload(empty(), empty(), empty(), List.of(), empty(), empty(), empty());
 
   public StepPayload {
     registries = List.copyOf(registries);
   }
 
   public static StepPayload of(SwarmJoinTokenMessage token) {
-    return new StepPayload(Optional.of(token), empty(), empty(), List.of(), empty(), empty());
+    return new StepPayload(
+        Optional.of(token), empty(), empty(), List.of(), empty(), empty(), empty());
   }
 
   public static StepPayload of(RenderedStack stack) {
-    return new StepPayload(empty(), Optional.of(stack), empty(), List.of(), empty(), empty());
+    return new StepPayload(
+        empty(), Optional.of(stack), empty(), List.of(), empty(), empty(), empty());
   }
 
   public static StepPayload of(CertificateBundle certificates) {
     return new StepPayload(
-        empty(), empty(), Optional.of(certificates), List.of(), empty(), empty());
+        empty(), empty(), Optional.of(certificates), List.of(), empty(), empty(), empty());
   }
 
   public static StepPayload of(StorageCertificates storage) {
-    return new StepPayload(empty(), empty(), empty(), List.of(), Optional.of(storage), empty());
+    return new StepPayload(
+        empty(), empty(), empty(), List.of(), Optional.of(storage), empty(), empty());
   }
 
   public static StepPayload of(RepositoryAccess repository) {
-    return new StepPayload(empty(), empty(), empty(), List.of(), empty(), Optional.of(repository));
+    return new StepPayload(
+        empty(), empty(), empty(), List.of(), empty(), Optional.of(repository), empty());
+  }
+
+  public static StepPayload of(DirtyShards shards) {
+    return new StepPayload(
+        empty(), empty(), empty(), List.of(), empty(), empty(), Optional.of(shards));
   }
 
   public StepPayload withRegistries(List<RegistryCredential> credentials) {
-    return new StepPayload(token, stack, certificates, credentials, storage, repository);
+    return new StepPayload(
+        token, stack, certificates, credentials, storage, repository, dirtyShards);
   }
 }

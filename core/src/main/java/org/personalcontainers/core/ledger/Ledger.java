@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -216,6 +217,13 @@ public record Ledger(
   Ledger withoutPeer(NodeName node) {
     SortedMap<NodeName, PeerId> updated = SortedCopies.without(peers, node);
     return copy(next -> next.peers = updated);
+  }
+
+  /** Returns the bricks of the block store in Gluster's order, or none if it does not exist. */
+  public List<BrickLocation> blockStoreBricks() {
+    return volumes.get(BlockVolumeName.STORE) instanceof VolumeRecord.Created store
+        ? store.bricks()
+        : List.of();
   }
 
   /** Returns whether a Gluster volume has a brick on the node, or is about to get one. */

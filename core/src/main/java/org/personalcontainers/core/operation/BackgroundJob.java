@@ -3,8 +3,10 @@ package org.personalcontainers.core.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.IntStream;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -49,6 +51,24 @@ public sealed interface BackgroundJob {
     @Override
     public String description() {
       return "save the versions that are not kept";
+    }
+  }
+
+  /** Copies a brick's shards of a detached image to a directory. Fails if one is pending heal. */
+  record SaveShards(
+      HostPath brick,
+      BlockVolumeName volume,
+      SortedSet<Integer> shards,
+      HostPath directory,
+      boolean isKept)
+      implements BackgroundJob {
+    public SaveShards {
+      shards = SortedCopies.copy(shards);
+    }
+
+    @Override
+    public String description() {
+      return "save the shards of volume " + volume;
     }
   }
 

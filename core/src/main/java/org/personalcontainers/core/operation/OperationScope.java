@@ -25,14 +25,23 @@ public sealed interface OperationScope {
   /** The backups that belong to no stack. */
   record OfRepository() implements OperationScope {}
 
+  /**
+   * The comparison of the copies of block volumes. It only reads, and waits for a node that is
+   * down.
+   */
+  record OfCopies() implements OperationScope {}
+
   record OfCluster() implements OperationScope {}
 
   /**
-   * The cluster overlaps everything. Any two nodes overlap, because a cluster may tolerate the loss
-   * of only one. A volume or a stack overlaps only itself, so it can be repaired while an operation
-   * on a node waits for that.
+   * The cluster overlaps everything that changes something. Any two nodes overlap, because a
+   * cluster may tolerate the loss of only one. A volume or a stack overlaps only itself, so it can
+   * be repaired while an operation on a node waits for that.
    */
   default boolean overlaps(OperationScope other) {
+    if (this instanceof OfCopies || other instanceof OfCopies) {
+      return equals(other);
+    }
     return this instanceof OfCluster
         || other instanceof OfCluster
         || (stopsNode() && other.stopsNode())

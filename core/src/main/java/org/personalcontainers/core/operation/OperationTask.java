@@ -33,6 +33,8 @@ public sealed interface OperationTask {
       case ChangeBricks task -> new OfVolume(task.name());
       case MoveBlockVolume task -> new OperationScope.OfStack(task.stack());
       case MoveData task -> new OperationScope.OfStack(task.stack());
+      case ResolveCopies task -> new OperationScope.OfStack(task.stack());
+      case VerifyCopies _ -> new OperationScope.OfCopies();
       case DeleteData task ->
           task.stack()
               .<OperationScope>map(OperationScope.OfStack::new)
@@ -58,6 +60,7 @@ public sealed interface OperationTask {
   default Optional<StackName> stoppedStack() {
     return switch (this) {
       case MoveData move when move.phase() != DataTask.Phase.PREPARING -> Optional.of(move.stack());
+      case ResolveCopies task -> Optional.of(task.stack());
       case Backup(var action, var progress) ->
           progress.filter(BackupProgress::stopsStack).flatMap(_ -> action.stack());
       default -> Optional.empty();
@@ -73,7 +76,7 @@ public sealed interface OperationTask {
   default boolean cancelable(Ledger ledger) {
     return switch (this) {
       case HealFiles _, ResolveSplitBrain _, DeleteVolume _, ChangeBricks _, ReplaceNode _ -> true;
-      case MoveBlockVolume _, DataTask _, Backup _, Rebalance _ -> true;
+      case MoveBlockVolume _, DataTask _, Backup _, Rebalance _, VerifyCopies _ -> true;
       case MaintainNodes task -> task.phase() != MaintainNodes.Phase.INSTALL;
       case ReplicateVolume task -> ledger.volumes().get(task.name()) instanceof VolumeRecord.Local;
       // In the last phase, canceling only starts the services without waiting for all mounts.
@@ -158,6 +161,74 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "move volume " + name + " to " + node;
+    }
+  }
+
+  /**
+   * Compares the copies of block volumes, one shard after the other.
+   *
+   * @param position where the next leader continues
+   */
+  record VerifyCopies(List<BlockVolumeName> volumes, Cursor position) implements OperationTask {
+    public VerifyCopies {
+      volumes = List.copyOf(volumes);
+    }
+
+    public VerifyCopies(List<BlockVolumeName> volumes) {
+      this(volumes, new Cursor(0, 0, 0));
+    }
+
+    /**
+     * The next shard to compare.
+     *
+     * @param shards the number of shards of this volume; 0 until the first one is compared
+     */
+    public record Cursor(int volume, int shard, int shards) {}
+
+    @Override
+    public String description() {
+      return "verify the copies of "
+          + (volumes.size() == 1
+              ? "volume " + volumes.getFirst()
+              : volumes.size() + " block volumes");
+    }
+  }
+
+  /**
+   * Saves all copies of the shards that differ, and then replaces them with the one on a node. The
+   * stack is stopped until the operation ends.
+   *
+   * @param saveAs the name of the directory for the saved copies
+   */
+  record ResolveCopies(
+      StackName stack,
+      BlockVolumeName name,
+      SortedSet<Integer> shards,
+      BrickLocation keep,
+      String saveAs,
+      Phase phase)
+      implements DataTask {
+    public ResolveCopies {
+      shards = SortedCopies.copy(shards);
+    }
+
+    public HostPath saveDirectory(BrickLocation brick) {
+      return new HostPath(SplitBrainChoice.saveDirectory(brick.path(), saveAs));
+    }
+
+    @Override
+    public List<DataLocation> locations() {
+      return List.of(new DataLocation.Block(name));
+    }
+
+    @Override
+    public DataTask withPhase(Phase next) {
+      return new ResolveCopies(stack, name, shards, keep, saveAs, next);
+    }
+
+    @Override
+    public String description() {
+      return "repair volume " + name + " from the copy on " + keep.node();
     }
   }
 

@@ -31,6 +31,16 @@ public record Operations(List<Operation> all) {
     return all.stream().filter(Operation::isRunning).toList();
   }
 
+  /**
+   * Returns the running operations that maintenance waits for. A comparison of copies pauses by
+   * itself.
+   */
+  public List<Operation> blocking() {
+    return running().stream()
+        .filter(operation -> !(operation.task() instanceof OperationTask.VerifyCopies))
+        .toList();
+  }
+
   /** Returns the tasks of one type that are running. */
   public <T extends OperationTask> List<T> running(Class<T> type) {
     return running().stream()

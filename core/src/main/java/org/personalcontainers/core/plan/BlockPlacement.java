@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
@@ -23,6 +24,7 @@ import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.core.status.SwarmNode;
 
 /** Decides on which node each block volume belongs. */
@@ -50,6 +52,7 @@ public final class BlockPlacement {
               }
             });
     input.ledger().operations().running(OperationTask.MoveData.class).forEach(this::claim);
+    input.ledger().operations().running(OperationTask.ResolveCopies.class).forEach(this::claim);
     for (var task : input.ledger().operations().running(OperationTask.Backup.class)) {
       task.progress().stream()
           .flatMap(progress -> progress.volumes().stream())
@@ -67,6 +70,19 @@ public final class BlockPlacement {
         BlockVolumeGroup group = new BlockVolumeGroup(limit, new TreeSet<>(), List.of());
         claims.putIfAbsent(volume, new Claim(move.stack(), group, node));
       }
+    }
+  }
+
+  /**
+   * The node with the chosen copy attaches the volume, once all copies are saved. It does not grow.
+   */
+  private void claim(OperationTask.ResolveCopies task) {
+    if (task.phase() == OperationTask.DataTask.Phase.WORKING) {
+      var group =
+          new BlockVolumeGroup(new TreeMap<>(Map.of(task.name(), 0L)), new TreeSet<>(), List.of());
+      Optional<NodeName> node =
+          Optional.of(task.keep().node()).filter(it -> !ledger.fenced().contains(it));
+      claims.put(task.name(), new Claim(task.stack(), group, node));
     }
   }
 
@@ -111,7 +127,10 @@ public final class BlockPlacement {
         .or(() -> holders.stream().filter(holder -> !ledger.fenced().contains(holder)).findFirst());
   }
 
-  /** Returns the nodes that can take the volumes now: their last node first, then by load. */
+  /**
+   * Returns the nodes that can take the volumes now: those with the memory and the images first,
+   * then their last node, then by the free memory for each volume.
+   */
   public List<NodeName> candidates(BlockVolumeGroup group) {
     List<NodeName> previous =
         group.volumes().stream()
@@ -121,11 +140,63 @@ public final class BlockPlacement {
     return input.spec().nodes().keySet().stream()
         .filter(node -> canTake(node, group))
         .sorted(
-            Comparator.comparing((NodeName node) -> !previous.contains(node))
+            Comparator.comparing((NodeName node) -> lacksMemory(node, group))
+                .thenComparingLong(node -> missingImages(node, group))
+                .thenComparing(node -> !previous.contains(node))
                 .thenComparing(
                     node -> input.maintenance().filter(task -> task.isPending(node)).isPresent())
+                .thenComparingLong(node -> -availableMemory(node) / (1 + load(node)))
                 .thenComparingLong(this::load))
         .toList();
+  }
+
+  /** Returns the services that use the volumes, as far as they are deployed. */
+  private List<ServiceStatus> services(BlockVolumeGroup group) {
+    return input.stacks().entrySet().stream()
+        .filter(
+            stack ->
+                stack.getValue() instanceof DesiredStack.Running run
+                    && run.blockVolumeGroups().contains(group))
+        .flatMap(stack -> input.observedStack(stack.getKey()).stream())
+        .flatMap(
+            stack ->
+                group.services().stream()
+                    .flatMap(name -> Stream.ofNullable(stack.services().get(name))))
+        .toList();
+  }
+
+  /** The agent adds the constraints for the architectures of the images when it deploys. */
+  private PlacementConstraints constraints(BlockVolumeGroup group) {
+    Stream<String> architectures =
+        services(group).stream()
+            .flatMap(service -> service.scheduling().stream())
+            .flatMap(scheduling -> scheduling.constraints().stream())
+            .filter(constraint -> constraint.startsWith(PlacementConstraints.ARCHITECTURE));
+    return new PlacementConstraints(
+        Stream.concat(group.constraints().stream(), architectures).toList());
+  }
+
+  private long missingImages(NodeName node, BlockVolumeGroup group) {
+    Optional<StandbyStatus> standby = input.status(node).flatMap(NodeStatus::standby);
+    return services(group).stream()
+        .filter(service -> standby.filter(it -> it.hasImage(service)).isEmpty())
+        .count();
+  }
+
+  /** Swarm would not start the services on a node that lacks the memory that they reserve. */
+  private boolean lacksMemory(NodeName node, BlockVolumeGroup group) {
+    long reserved =
+        services(group).stream()
+            .flatMap(service -> service.scheduling().stream())
+            .mapToLong(ServiceStatus.Scheduling::reservedMemory)
+            .sum();
+    return reserved > FailoverCheck.freeMemory(input, node);
+  }
+
+  /** Keeps only the three highest bits, so that small differences do not decide. */
+  private long availableMemory(NodeName node) {
+    long free = Math.max(0, FailoverCheck.freeMemory(input, node));
+    return free - free % Math.max(1, Long.highestOneBit(free) / 4);
   }
 
   private long load(NodeName node) {
@@ -139,7 +210,7 @@ public final class BlockPlacement {
   }
 
   private boolean canTake(NodeName node, BlockVolumeGroup group) {
-    PlacementConstraints constraints = new PlacementConstraints(group.constraints());
+    PlacementConstraints constraints = constraints(group);
     return !ledger.fenced().contains(node)
         && !isBeingReplaced(node)
         && hasAvailability(node, Availability.ACTIVE)
@@ -166,10 +237,7 @@ public final class BlockPlacement {
         && !isBeingReplaced(node)
         && !isDrained(node)
         && !cannotAttach
-        && input
-            .member(node)
-            .map(new PlacementConstraints(group.constraints())::allow)
-            .orElse(true);
+        && input.member(node).map(constraints(group)::allow).orElse(true);
   }
 
   /**

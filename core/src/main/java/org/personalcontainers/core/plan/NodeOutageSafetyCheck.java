@@ -97,7 +97,7 @@ public final class NodeOutageSafetyCheck {
         switch (operation.task().scope()) {
           case OperationScope.OfCluster _, OperationScope.OfNode _, OperationScope.OfEachNode _ ->
               true;
-          case OperationScope.OfTasks _ -> false;
+          case OperationScope.OfTasks _, OperationScope.OfCopies _ -> false;
           case OperationScope.OfVolume(VolumeName volume) ->
               Stream.ofNullable(input.ledger().volumes().get(volume))
                   .flatMap(record -> record.directories().stream())

@@ -11,6 +11,8 @@ import org.personalcontainers.core.status.SwarmNode;
 
 /** Evaluates swarm's placement constraints, such as {@code node.labels.disk == ssd}. */
 public record PlacementConstraints(List<String> constraints) {
+  public static final String ARCHITECTURE = "node.platform.arch";
+
   private static final Pattern CONSTRAINT = Pattern.compile("\\s*(\\S+?)\\s*([!=]=)\\s*(.*?)\\s*");
   private static final String LABEL = "node.labels.";
 
@@ -18,7 +20,7 @@ public record PlacementConstraints(List<String> constraints) {
     constraints = List.copyOf(constraints);
   }
 
-  /** A constraint on an attribute that is unknown here, such as the architecture, is satisfied. */
+  /** A constraint on an attribute that is unknown here, such as an engine label, is satisfied. */
   public boolean allow(SwarmNode node) {
     return parsed()
         .allMatch(
@@ -44,6 +46,7 @@ public record PlacementConstraints(List<String> constraints) {
       case "node.id" -> Optional.of(node.id().value().equalsIgnoreCase(value));
       case "node.hostname" ->
           Optional.of(node.hostname().value().equals(NodeName.withoutDomain(value)));
+      case ARCHITECTURE -> node.architecture().map(value::equalsIgnoreCase);
       case "node.role" -> Optional.of(node.role().name().equalsIgnoreCase(value));
       default ->
           attribute.startsWith(LABEL)

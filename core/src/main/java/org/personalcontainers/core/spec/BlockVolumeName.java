@@ -16,6 +16,14 @@ public record BlockVolumeName(String value) implements StringValue<BlockVolumeNa
 
   public static final HostPath MOUNT_ROOT =
       new HostPath("/var/lib/personal-containers-storage/volumes");
+
+  /** Each attached volume has its own mount of the block store in this directory. */
+  public static final HostPath CLIENT_ROOT =
+      new HostPath("/var/lib/personal-containers-storage/clients");
+
+  /** Gluster stores an image in files of this size, and heals each of them separately. */
+  public static final long SHARD_BYTES = 16L << 20;
+
   public static final String LABEL_PREFIX = LabelName.RESERVED_PREFIX + "volume.";
   public static final String LABEL_VALUE = "attached";
 
@@ -23,8 +31,21 @@ public record BlockVolumeName(String value) implements StringValue<BlockVolumeNa
     NameValidator.validate("volume name", value, NameValidator.COMPOSE, 96);
   }
 
+  /** Rounds a size down. ext4 does not use a smaller remainder. */
+  public static long wholeShards(long bytes) {
+    return bytes / SHARD_BYTES * SHARD_BYTES;
+  }
+
   public HostPath image() {
-    return STORE_MOUNT.resolve(value + ".img");
+    return STORE_MOUNT.resolve(imageName());
+  }
+
+  public String imageName() {
+    return value + ".img";
+  }
+
+  public HostPath clientMount() {
+    return CLIENT_ROOT.resolve(value);
   }
 
   public HostPath mountPoint() {

@@ -21,6 +21,7 @@ import org.personalcontainers.core.spec.VolumeName;
  * @param backgroundJobs empty if there are none
  * @param timedOut true if a fact is unknown because its query took too long; otherwise empty
  * @param blocks empty if the block volumes are unknown
+ * @param standby empty until the leader has sent the images to pull
  */
 public record NodeStatus(
     NodeName node,
@@ -37,7 +38,8 @@ public record NodeStatus(
     Optional<List<String>> unhealthyContainers,
     Optional<List<JobReport>> backgroundJobs,
     Optional<Boolean> timedOut,
-    Optional<BlockStatus> blocks) {
+    Optional<BlockStatus> blocks,
+    Optional<StandbyStatus> standby) {
   public NodeStatus {
     backgroundJobs = backgroundJobs.filter(jobs -> !jobs.isEmpty()).map(List::copyOf);
     timedOut = timedOut.filter(value -> value);
@@ -109,6 +111,7 @@ public record NodeStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -133,6 +136,8 @@ public record NodeStatus(
     private Optional<List<JobReport>> backgroundJobs = NodeStatus.this.backgroundJobs;
     private Optional<Boolean> timedOut = NodeStatus.this.timedOut;
     private Optional<BlockStatus> blocks = NodeStatus.this.blocks;
+
+    private Optional<StandbyStatus> standby = NodeStatus.this.standby;
 
     private Builder() {}
 
@@ -206,6 +211,11 @@ public record NodeStatus(
       return this;
     }
 
+    public Builder standby(Optional<StandbyStatus> value) {
+      standby = value;
+      return this;
+    }
+
     public NodeStatus build() {
       return new NodeStatus(
           node,
@@ -222,7 +232,8 @@ public record NodeStatus(
           unhealthyContainers,
           backgroundJobs,
           timedOut,
-          blocks);
+          blocks,
+          standby);
     }
   }
 }

@@ -30,6 +30,7 @@ import org.personalcontainers.core.spec.HostPath;
  *     otherwise empty
  * @param awaitsHealthcheck true if a container has started and has not passed its health check yet;
  *     otherwise empty
+ * @param scheduling empty for a service that runs on every node, or that another tool deployed
  */
 public record ServiceStatus(
     String image,
@@ -47,10 +48,24 @@ public record ServiceStatus(
     Optional<SortedSet<String>> ingressNames,
     Optional<Placement> placement,
     Optional<Boolean> database,
-    Optional<Boolean> awaitsHealthcheck) {
+    Optional<Boolean> awaitsHealthcheck,
+    Optional<Scheduling> scheduling) {
   public ServiceStatus {
     database = database.filter(value -> value);
     awaitsHealthcheck = awaitsHealthcheck.filter(value -> value);
+  }
+
+  /**
+   * What a node needs to run a task.
+   *
+   * @param constraints without those that make the service follow its block volumes
+   * @param reservedMemory in MiB
+   * @param prePull whether nodes pull the image before they get a task
+   */
+  public record Scheduling(List<String> constraints, long reservedMemory, boolean prePull) {
+    public Scheduling {
+      constraints = List.copyOf(constraints);
+    }
   }
 
   /**
@@ -151,6 +166,7 @@ public record ServiceStatus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -176,6 +192,8 @@ public record ServiceStatus(
     private Optional<Placement> placement = ServiceStatus.this.placement;
     private Optional<Boolean> database = ServiceStatus.this.database;
     private Optional<Boolean> awaitsHealthcheck = ServiceStatus.this.awaitsHealthcheck;
+
+    private Optional<Scheduling> scheduling = ServiceStatus.this.scheduling;
 
     private Builder() {}
 
@@ -254,6 +272,11 @@ public record ServiceStatus(
       return this;
     }
 
+    public Builder scheduling(Scheduling value) {
+      scheduling = Optional.of(value);
+      return this;
+    }
+
     public ServiceStatus build() {
       return new ServiceStatus(
           image,
@@ -271,7 +294,8 @@ public record ServiceStatus(
           ingressNames,
           placement,
           database,
-          awaitsHealthcheck);
+          awaitsHealthcheck,
+          scheduling);
     }
   }
 }

@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param version the version that an update must specify; swarm rejects updates based on an older
  *     version
  * @param createdAt when the node joined the swarm; empty if Docker reports no valid time
+ * @param architecture as the kernel names it, such as aarch64; empty if it is unknown
  */
 public record SwarmNode(
     SwarmNodeId id,
@@ -26,7 +27,8 @@ public record SwarmNode(
     SortedMap<LabelName, String> labels,
     State state,
     long version,
-    Optional<Instant> createdAt) {
+    Optional<Instant> createdAt,
+    Optional<String> architecture) {
   public SwarmNode {
     labels = SortedCopies.copy(labels);
   }
@@ -41,27 +43,73 @@ public record SwarmNode(
       SortedMap<LabelName, String> labels,
       State state,
       long version) {
-    this(id, hostname, address, role, availability, labels, state, version, Optional.empty());
+    this(
+        id,
+        hostname,
+        address,
+        role,
+        availability,
+        labels,
+        state,
+        version,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public SwarmNode withRole(SwarmRole newRole) {
     return new SwarmNode(
-        id, hostname, address, newRole, availability, labels, state, version + 1, createdAt);
+        id,
+        hostname,
+        address,
+        newRole,
+        availability,
+        labels,
+        state,
+        version + 1,
+        createdAt,
+        architecture);
   }
 
   public SwarmNode withState(State newState) {
     return new SwarmNode(
-        id, hostname, address, role, availability, labels, newState, version + 1, createdAt);
+        id,
+        hostname,
+        address,
+        role,
+        availability,
+        labels,
+        newState,
+        version + 1,
+        createdAt,
+        architecture);
   }
 
   public SwarmNode withAvailability(Availability newAvailability) {
     return new SwarmNode(
-        id, hostname, address, role, newAvailability, labels, state, version + 1, createdAt);
+        id,
+        hostname,
+        address,
+        role,
+        newAvailability,
+        labels,
+        state,
+        version + 1,
+        createdAt,
+        architecture);
   }
 
   public SwarmNode withLabels(SortedMap<LabelName, String> newLabels) {
     return new SwarmNode(
-        id, hostname, address, role, availability, newLabels, state, version + 1, createdAt);
+        id,
+        hostname,
+        address,
+        role,
+        availability,
+        newLabels,
+        state,
+        version + 1,
+        createdAt,
+        architecture);
   }
 
   public boolean isReady() {

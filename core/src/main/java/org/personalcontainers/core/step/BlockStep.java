@@ -3,6 +3,7 @@ package org.personalcontainers.core.step;
 import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
@@ -22,10 +23,20 @@ public sealed interface BlockStep extends NodeStep {
    * Checks and mounts the volume's image. The step is stale if the node has closed the generation.
    *
    * @param createBytes the size of the image to create if there is none; empty if it must exist
+   * @param savedShards a directory on the node with shards that replace those of the image
    */
   record AttachVolume(
-      NodeName node, BlockVolumeName volume, long generation, Optional<Long> createBytes)
+      NodeName node,
+      BlockVolumeName volume,
+      long generation,
+      Optional<Long> createBytes,
+      Optional<HostPath> savedShards)
       implements BlockStep {
+    public AttachVolume(
+        NodeName node, BlockVolumeName volume, long generation, Optional<Long> createBytes) {
+      this(node, volume, generation, createBytes, Optional.empty());
+    }
+
     @Override
     public Set<StepLock> locks() {
       StepLock device = StepLock.on(StepLock.Kind.BLOCK_VOLUME, volume);

@@ -28,7 +28,7 @@ public enum Impact {
       case BackgroundJob.ChecksumBrick _, BackgroundJob.MeasureSpace _ -> SAFE;
       case BackgroundJob.SaveVersions _, BackgroundJob.SetMountServers _ -> SAFE;
       case BackgroundJob.MeasureData _, BackgroundJob.AwaitUnused _ -> SAFE;
-      case BackgroundJob.CopyFiles _ -> SAFE;
+      case BackgroundJob.CopyFiles _, BackgroundJob.SaveShards _ -> SAFE;
       // A restore only has its approval checked, because it must also run during a disruption.
       case BackgroundJob.Backup _ -> SAFE;
       case BackgroundJob.RestartGlusterd _, BackgroundJob.Reboot _ -> DISRUPTIVE;

@@ -71,9 +71,9 @@ record BlockVolumeBench(RealLab lab, RealNode client) {
           deploy:
             placement: {constraints: [node.hostname == %s]}
       volumes:
-        data: {}
+        data: {x-initial-size: %dM}
       """
-            .formatted(DatabaseStack.SQLITE_IMAGE, load, client);
+            .formatted(DatabaseStack.SQLITE_IMAGE, load, client, HEAL_MIB);
     stack().deploy(compose);
     Await.until(
         TIMEOUT, "a container on " + client, () -> !stack().container(client, "client").isEmpty());
@@ -132,7 +132,6 @@ record BlockVolumeBench(RealLab lab, RealNode client) {
   /** A node misses a quarter of the volume, and returns while a container makes synced writes. */
   String measureHeal(RealNode absent) {
     BlockStoreProbe store = new BlockStoreProbe(lab);
-    enlargeVolume();
     deploy("dd if=/dev/urandom of=/data/load bs=4k count=1000 conv=notrunc,fsync 2> /dev/null");
     store.awaitHealed();
     lab.kill(List.of(absent.name()));
@@ -156,18 +155,5 @@ record BlockVolumeBench(RealLab lab, RealNode client) {
         HEAL_MIB,
         seconds,
         HEAL_MIB / seconds);
-  }
-
-  /** Container nodes cannot resize a mounted file system. */
-  private void enlargeVolume() {
-    stack().stop();
-    client.outputWithin(
-        TIMEOUT,
-        "sh",
-        "-ec",
-        "fallocate --length $2M $1; e2fsck -fp $1 || [ $? = 1 ]; resize2fs $1; sync $1",
-        "sh",
-        VOLUME.image().value(),
-        Integer.toString(HEAL_MIB));
   }
 }

@@ -2,6 +2,7 @@ package org.personalcontainers.lab.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
@@ -11,20 +12,40 @@ import org.personalcontainers.lab.real.RealNode;
 
 /** Inspects block volumes and the block store through Gluster and the kernel, without pcctl. */
 public record BlockStoreProbe(RealLab lab) {
-  /** Matches the command line of the block store's Gluster client. */
-  public static final String CLIENT_PROCESS = "glusterfs .*" + BlockVolumeName.STORE_MOUNT + "$";
+  /** Matches the command line of the Gluster clients of the block store and of its volumes. */
+  public static final String CLIENT_PROCESS =
+      "glusterfs .*(" + BlockVolumeName.STORE_MOUNT + "|" + BlockVolumeName.CLIENT_ROOT + "/.*)$";
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String STORE = BlockVolumeName.STORE.value();
 
   /** A volume's image in one brick. */
   public record Copy(RealNode node, String path) {
-    public long sizeBytes() {
-      return Long.parseLong(node.output("stat", "--format=%s", path));
+    private static final String SHARDS =
+"""
+id=$(getfattr --absolute-names -n trusted.gfid -e hex "$1" | sed -nE 's/.*=0x(.{8})(.{4})(.{4})(.{4})/\\1-\\2-\\3-\\4-/p')
+echo "$1"
+find "${1%/*}/.shard" -name "$id.*" 2> /dev/null | sort -V
+""";
+
+    /** Returns the files of the shards in their order. The image's own file is the first. */
+    public List<String> shards() {
+      return node.output("sh", "-c", SHARDS, "sh", path).lines().toList();
     }
 
-    public String checksum() {
-      return node.outputWithin(TIMEOUT, "md5sum", path).split(" ", -1)[0];
+    public long sizeBytes() {
+      return onShards("stat --format=%s").mapToLong(Long::parseLong).sum();
+    }
+
+    /** Returns one checksum for each shard. */
+    public List<String> checksums() {
+      return onShards("cksum").map(line -> line.split(" ", -1)[0]).toList();
+    }
+
+    private Stream<String> onShards(String command) {
+      return node.outputWithin(
+              TIMEOUT, "sh", "-c", "{ " + SHARDS + "} | xargs " + command, "sh", path)
+          .lines();
     }
 
     @Override
@@ -57,7 +78,7 @@ public record BlockStoreProbe(RealLab lab) {
 
   /** Waits until all bricks are online and have nothing to heal. */
   public void awaitHealed() {
-    Await.until(TIMEOUT, Duration.ofSeconds(3), "volume " + STORE + " to heal", this::isHealed);
+    Await.until(TIMEOUT, Duration.ofSeconds(2), "volume " + STORE + " to heal", this::isHealed);
   }
 
   private boolean isHealed() {
@@ -73,12 +94,12 @@ public record BlockStoreProbe(RealLab lab) {
   /** Throws unless all copies of a detached volume are identical and pass a full e2fsck. */
   public void verifyCopies(BlockVolumeName volume) {
     List<Copy> copies = copies(volume);
-    List<String> checksums = copies.stream().map(Copy::checksum).toList();
+    List<List<String>> checksums = copies.stream().map(Copy::checksums).toList();
     if (checksums.stream().distinct().count() != 1) {
-      throw new LabException("the copies " + copies + " differ: " + checksums);
+      throw new LabException("the shards of " + copies + " differ: " + checksums);
     }
     Copy copy = copies.getFirst();
-    CommandResult check = copy.node().runWithin(TIMEOUT, "e2fsck", "-fn", copy.path());
+    CommandResult check = copy.node().runWithin(TIMEOUT, "e2fsck", "-fn", volume.image().value());
     if (!check.ok()) {
       throw new LabException("the file system in " + copy + " is damaged: " + check.out());
     }

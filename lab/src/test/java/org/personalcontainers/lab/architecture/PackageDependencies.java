@@ -49,7 +49,7 @@ record PackageDependencies(String root) {
                   "agent.docker.stack",
                   "agent.docker.swarm")),
           Map.entry("agent.docker.client", Set.of()),
-          Map.entry("agent.docker.registry", Set.of("agent.docker.client")),
+          Map.entry("agent.docker.registry", Set.of("agent.docker.client", "agent.usage")),
           Map.entry(
               "agent.docker.stack",
               Set.of("agent.docker.client", "agent.docker.registry", "agent.docker.swarm")),
@@ -350,6 +350,7 @@ record PackageDependencies(String root) {
                   "manager.monitoring.usage",
                   "manager.storage.backup",
                   "manager.storage.data",
+                  "manager.storage.heal",
                   "manager.store",
                   "manager.store.atomix",
                   "manager.store.encryption",
@@ -364,8 +365,11 @@ record PackageDependencies(String root) {
               Set.of(
                   "manager.control.agents",
                   "manager.control.operation",
+                  "manager.control.reconciler",
                   "manager.control.request",
-                  "manager.control.state")),
+                  "manager.control.state",
+                  "manager.store",
+                  "manager.workload.stack")),
           Map.entry(
               "manager.storage.backup",
               Set.of(

@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.personalcontainers.core.api.CopyDifference;
 import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.VolumeList;
@@ -45,9 +48,6 @@ import org.personalcontainers.lab.real.RealNodes;
 class BlockVolumesOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  /** While the databases write, the heal after a fence takes three to five minutes. */
-  private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(8);
-
   /** Longer than the managers and the swarm need to notice a lost node. */
   private static final Duration OUTAGE = Duration.ofSeconds(25);
 
@@ -72,13 +72,13 @@ class BlockVolumesOnNodesTest {
     lab = newLab;
     store = new BlockStoreProbe(lab);
     CatalogueCluster.bootstrap(lab);
-    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
+    ClusterHealthCheck.await(lab, TIMEOUT);
     databases = DatabaseStack.deploy(lab);
   }
 
   @BeforeEach
   void awaitThreeCopies() {
-    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
+    ClusterHealthCheck.await(lab, TIMEOUT);
     store.awaitHealed();
     writer = databases.awaitCommit(Database.POSTGRES);
     holder = databases.node(writer);
@@ -134,7 +134,7 @@ class BlockVolumesOnNodesTest {
     holder.output("systemctl", "stop", AGENT);
     Await.elapse(OUTAGE);
     holder.output("systemctl", "start", AGENT);
-    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
+    ClusterHealthCheck.await(lab, TIMEOUT);
 
     databases.verifyUninterrupted(writers);
     assertFalse(hasEvent(EventType.NODE_FENCED, EventSubject.node(holder.name())));
@@ -188,7 +188,7 @@ class BlockVolumesOnNodesTest {
     List<Writer> moved = databases.awaitCommits();
 
     awaitEvent(EventType.NODE_READMITTED, EventSubject.node(holder.name()));
-    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
+    ClusterHealthCheck.await(lab, TIMEOUT);
 
     assertTrue(lab.nodes().stream().noneMatch(BlockStoreProbe::enforcesFence));
     assertTrue(holder.run("test", "-f", POSTGRES.image().value()).ok());
@@ -221,7 +221,7 @@ class BlockVolumesOnNodesTest {
     holder.output("pkill", "-KILL", "-f", BlockStoreProbe.CLIENT_PROCESS);
 
     databases.awaitRestart(writer);
-    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
+    ClusterHealthCheck.await(lab, TIMEOUT);
     databases.verify();
   }
 
@@ -233,7 +233,7 @@ class BlockVolumesOnNodesTest {
     stack.stop();
     holder.shell("dd if=/dev/zero of=" + volume.image() + " bs=4k count=1 conv=notrunc,fsync");
     BlockStoreProbe.Copy copy = store.copies(volume).getFirst();
-    String checksum = copy.checksum();
+    List<String> checksums = copy.checksums();
 
     LabStack.pcctl(lab, "stack start damaged --yes --no-wait");
     try {
@@ -241,7 +241,7 @@ class BlockVolumesOnNodesTest {
 
       assertEquals(List.of(), store.mountedOn(volume));
       lab.nodes().forEach(node -> assertEquals("", stack.container(node, "idle")));
-      assertEquals(checksum, copy.checksum());
+      assertEquals(checksums, copy.checksums());
     } finally {
       stack.remove();
     }
@@ -252,7 +252,7 @@ class BlockVolumesOnNodesTest {
   void detachesAfterDockerIsKilled() {
     holder.output("pkill", "-KILL", "-x", "dockerd");
     databases.awaitRestart(writer);
-    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
+    ClusterHealthCheck.await(lab, TIMEOUT);
 
     // If Docker restarted quickly, the volume has not moved yet.
     LabStack.pcctl(lab, "node drain " + holder + " --yes");
@@ -303,9 +303,62 @@ class BlockVolumesOnNodesTest {
     }
 
     setFirewall(true);
-    ClusterHealthCheck.await(lab, HEAL_TIMEOUT);
+    ClusterHealthCheck.await(lab, TIMEOUT);
     assertEquals(postgresNode().name(), onlyMount(POSTGRES).name());
     databases.verify();
+  }
+
+  @Test
+  @Order(12)
+  void reportsChangedByteWhileTheDatabaseWritesAndRepairsItFromTheChosenCopy() {
+    assertTrue(verify().ok());
+    BlockStoreProbe.Copy damaged = store.copies(POSTGRES).get(1);
+    // The first KiB of an ext4 image is unused, and the journal in its shard changes all the time.
+    damaged.node().shell("printf x | dd of=" + damaged.path() + " seek=9 bs=1 conv=notrunc,fsync");
+
+    CommandResult result = verify();
+
+    assertEquals(1, result.exitCode(), result::toString);
+    CopyDifference expected =
+        new CopyDifference(new TreeSet<>(Set.of(0)), new TreeSet<>(Set.of(damaged.node().name())));
+    assertEquals(Optional.of(expected), listed(POSTGRES).difference());
+    awaitFinding(FindingCode.BLOCK_VOLUME_COPIES_DIFFER, POSTGRES);
+    assertEquals("x", damaged.node().shell("head -c 10 " + damaged.path() + " | tail -c 1"));
+
+    LabStack.pcctl(
+        lab,
+        "volume resolve " + POSTGRES + " --keep " + others(damaged.node()).getFirst() + " --yes");
+
+    assertEquals(
+        "x",
+        damaged
+            .node()
+            .shell("head -c 10 /gluster/volumes/blocks/brick.1.split-brain/*/0 | tail -c 1"));
+    assertEquals("", damaged.node().shell("head -c 10 " + damaged.path() + " | tr -d '\\0'"));
+    assertEquals(Optional.empty(), listed(POSTGRES).difference());
+    databases.verify();
+    assertTrue(verify().ok());
+  }
+
+  private CommandResult verify() {
+    return holder.runWithin(TIMEOUT, "pcctl", "volume", "verify", POSTGRES.value());
+  }
+
+  /** Container nodes cannot resize a mounted file system. */
+  @Test
+  @Order(13)
+  void growsAtTheNextAttachAsItsFindingSays() {
+    BlockVolumeName volume = new BlockVolumeName("growing_data");
+    LabStack stack = deployIdle("growing", "x-initial-size: 128M");
+    assertEquals(Optional.of(128L << 20), listed(volume).sizeBytes());
+
+    onlyMount(volume).output("fallocate", "--length", "80M", volume.dataDirectory() + "/large");
+    awaitFinding(FindingCode.BLOCK_VOLUME_FILLING, volume);
+    LabStack.pcctl(lab, "stack stop growing --yes");
+    stack.start();
+
+    await("the volume to grow", () -> listed(volume).sizeBytes().equals(Optional.of(256L << 20)));
+    stack.remove();
   }
 
   /** Another node's connection shows that the brick is listening. */

@@ -148,9 +148,8 @@ class CatalogueAppsTest {
   void nodeReturns() {
     assumeFalse(victim.isRunning());
     lab.boot(victim.name(), BrickDiskState.ATTACHED);
-    // The heal compares every image completely, and the cluster converges only after it.
-    new BlockStoreProbe(lab).awaitHealed();
     ClusterHealthCheck.await(lab, TIMEOUT);
+    new BlockStoreProbe(lab).awaitHealed();
   }
 
   @ParameterizedTest

@@ -47,11 +47,6 @@ abstract class BlockDevicesContract extends PortContract {
   /** Deletes the fence from the kernel and keeps its files. */
   abstract void flushFence(NodePorts node);
 
-  /** Returns whether the nodes are permitted to resize a mounted file system. */
-  boolean canResize() {
-    return true;
-  }
-
   @Test
   void keepsDataWhenVolumeGrowsAndMoves() {
     List<NodePorts> nodes = store();
@@ -68,13 +63,11 @@ abstract class BlockDevicesContract extends PortContract {
 
     assertOutdated(() -> blocks(first).grow(VOLUME, 2, 2 * SIZE));
     assertRejected(() -> blocks(first).grow(VOLUME, 1, TOO_LARGE));
-    if (canResize()) {
-      assertDone(() -> blocks(first).grow(VOLUME, 1, 2 * SIZE));
-      assertDone(() -> blocks(first).grow(VOLUME, 1, SIZE));
-      BlockStatus.Device grown = device(first);
-      assertEquals(2 * SIZE, grown.sizeBytes());
-      assertTrue(grown.usedPercent() >= 30 && grown.usedPercent() < 60, grown::toString);
-    }
+    assertDone(() -> blocks(first).grow(VOLUME, 1, 2 * SIZE));
+    assertDone(() -> blocks(first).grow(VOLUME, 1, SIZE));
+    BlockStatus.Device grown = device(first);
+    assertEquals(2 * SIZE, grown.sizeBytes());
+    assertTrue(grown.usedPercent() >= 30 && grown.usedPercent() < 60, grown::toString);
     BlockStatus.Device moved = device(first);
 
     assertDone(() -> blocks(first).detach(Optional.of(VOLUME), 1));
@@ -186,6 +179,7 @@ abstract class BlockDevicesContract extends PortContract {
     nodes.forEach(node -> assertDone(() -> node.host().createBrick(STORE, brick(node))));
     List<BrickLocation> bricks = nodes.stream().map(BlockDevicesContract::brick).toList();
     TreeMap<String, String> options = new TreeMap<>(VolumeOptions.BLOCK_STORE);
+    options.putAll(VolumeOptions.SHARDING);
     options.put("network.ping-timeout", "5");
     assertDone(() -> first.gluster().create(STORE, bricks, 0, options));
     assertDone(() -> first.gluster().start(STORE));

@@ -1,22 +1,31 @@
 package org.personalcontainers.lab.contract;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.agent.host.LinuxHost;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickFence;
+import org.personalcontainers.core.status.DirtyShards;
+import org.personalcontainers.core.status.ShardChecksums;
+import org.personalcontainers.gluster.host.BrickImage;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -27,6 +36,8 @@ import org.personalcontainers.lab.real.RealNodes;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealBlockDevicesContractTest extends BlockDevicesContract {
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final String BRICK = "/gluster/volumes/blocks/brick.1";
 
   private RealLab lab;
   @AutoClose private RealContractNodes nodes;
@@ -54,12 +65,6 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
   @Override
   ContractNodes nodes() {
     return nodes;
-  }
-
-  /** Container nodes lack CAP_SYS_RESOURCE. BlockVolumeOnVmTest covers the growth. */
-  @Override
-  boolean canResize() {
-    return false;
   }
 
   @Override
@@ -128,6 +133,138 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
     int acknowledged = lines(holder, "/run/acknowledged");
     int stored = lines(outdated, file);
     assertTrue(stored >= acknowledged, stored + " of " + acknowledged + " lines are stored");
+  }
+
+  @Test
+  void listsTheShardsThatAreBeingWritten() {
+    List<NodePorts> all = store();
+    assertDone(() -> blocks(all.get(0)).attach(VOLUME, 1, Optional.of(SIZE)));
+    String write =
+        "while dd if=/dev/urandom of=%s/large bs=1M count=30 oflag=direct conv=notrunc; do :; done"
+            .formatted(VOLUME.dataDirectory());
+    lab.node(all.get(0).name()).output("systemd-run", "sh", "-c", write);
+
+    BrickImage copy = copyOn(all.get(1));
+    eventually(() -> assertDoesNotThrow(copy::dirtyShards).numbers().contains(2));
+  }
+
+  /** The holder has died in a write that reached only the third brick. */
+  @Test
+  void makesTheCopiesOfDirtyShardEqualBeforeItAttaches() {
+    List<NodePorts> all = store();
+    assertDone(() -> blocks(all.get(0)).attach(VOLUME, 1, Optional.of(SIZE)));
+    assertDone(() -> blocks(all.get(0)).detach(Optional.of(VOLUME), 1));
+    nodes.shell(
+        all.get(2),
+        "printf x | dd of=$(ls " + BRICK + "/.shard/*.3) bs=1 seek=9999999 conv=notrunc,fsync");
+    assertEquals(2, versions(all, 3));
+
+    assertDone(
+        () ->
+            blocks(all.get(1))
+                .attach(
+                    VOLUME,
+                    2,
+                    Optional.empty(),
+                    new DirtyShards(new TreeSet<>(Set.of(3, 99))),
+                    Optional.empty()));
+
+    assertEquals(1, versions(all, 3));
+  }
+
+  @Test
+  void attachesImageFromBeforeShardingAndWaitsWhileShardingIsOff() {
+    List<NodePorts> all = store();
+    NodePorts node = all.getFirst();
+    BlockVolumeName sharded = new BlockVolumeName("sharded");
+    assertDone(() -> blocks(node).attach(sharded, 1, Optional.of(SIZE)));
+    assertDone(() -> blocks(node).detach(Optional.of(sharded), 1));
+    nodes.shell(node, "gluster --mode=script volume set blocks features.shard off");
+    assertInstanceOf(DaemonResult.Busy.class, blocks(node).attach(sharded, 2, Optional.empty()));
+    assertInstanceOf(DaemonResult.Busy.class, blocks(node).attach(VOLUME, 2, Optional.of(SIZE)));
+    nodes.shell(
+        node,
+        "fallocate -l 64M %1$s && mkfs.ext4 -q -b 4096 -E nodiscard %1$s && sync %1$s"
+            .formatted(VOLUME.image()));
+    nodes.shell(node, "gluster --mode=script volume set blocks features.shard on");
+
+    assertDone(() -> blocks(node).attach(VOLUME, 2, Optional.empty()));
+    assertDone(() -> blocks(node).grow(VOLUME, 2, 2 * SIZE));
+    fill(node, SIZE);
+    assertDone(() -> blocks(node).detach(Optional.of(VOLUME), 2));
+
+    assertEquals(
+        Long.toString(2 * SIZE),
+        lab.node(node.name()).shell("stat --format=%s " + BRICK + "/" + VOLUME.imageName()));
+    assertEquals(1, versions(all, 5));
+  }
+
+  /** A crash during a growth can leave a size that is too small. */
+  @Test
+  void correctsImageSizeBelowThatOfItsFileSystem() {
+    List<NodePorts> all = store();
+    NodePorts node = all.getFirst();
+    assertDone(() -> blocks(node).attach(VOLUME, 1, Optional.of(SIZE)));
+    fill(node, SIZE / 2);
+    String checksum = "cksum " + VOLUME.dataDirectory() + "/large";
+    String before = lab.node(node.name()).shell(checksum);
+    assertDone(() -> blocks(node).detach(Optional.of(VOLUME), 1));
+    String size = "0x%016x%048x".formatted(SIZE / 2, 0);
+    all.forEach(
+        each ->
+            nodes.shell(
+                each,
+                "setfattr -n trusted.glusterfs.shard.file-size -v %s %s/%s"
+                    .formatted(size, BRICK, VOLUME.imageName())));
+
+    assertDone(() -> blocks(node).attach(VOLUME, 2, Optional.empty()));
+
+    assertEquals(before, lab.node(node.name()).shell(checksum));
+  }
+
+  /** Container nodes cannot turn the request off, so Gluster must refuse it. */
+  @Test
+  void zeroesRangeOnRequest() {
+    NodePorts node = store().getFirst();
+    assertDone(() -> blocks(node).attach(VOLUME, 1, Optional.of(SIZE)));
+    nodes.shell(
+        node,
+"""
+set -e
+device=$(findmnt -no SOURCE %s)
+head -c 4096 /dev/urandom | dd of=$device bs=4k seek=15000 oflag=direct iflag=fullblock
+blkdiscard --force --zeroout --offset $((15000 * 4096)) --length 4096 $device
+dd if=$device bs=4k skip=15000 count=1 iflag=direct | cmp -n 4096 - /dev/zero
+"""
+            .formatted(VOLUME.mountPoint()));
+  }
+
+  /** This process reads the node's files below a prefix, which the node's commands do not have. */
+  private BrickImage copyOn(NodePorts node) {
+    RealNode real = lab.node(node.name());
+    String prefix = real.hostPath("/").toString();
+    CommandRunner runner =
+        (timeout, argv, input) ->
+            nodes
+                .runner(node.name())
+                .run(
+                    timeout,
+                    argv.stream().map(it -> it.replace(prefix, "")).toList(),
+                    input.replace(prefix, ""));
+    return new BrickImage(runner, real.hostPath(BRICK), VOLUME);
+  }
+
+  private long versions(List<NodePorts> all, int shard) {
+    List<ShardChecksums> copies =
+        all.stream()
+            .map(
+                node ->
+                    assertDoesNotThrow(
+                        () ->
+                            copyOn(node).checksums(shard, lab.node(node.name()).hostPath("/run"))))
+            .toList();
+    copies.forEach(copy -> assertEquals(Optional.empty(), copy.error()));
+    return copies.stream().map(ShardChecksums::checksums).distinct().count();
   }
 
   private int lines(NodePorts node, String file) {

@@ -111,15 +111,18 @@ final class RealContractNodes implements ContractNodes, AutoCloseable {
   private NodePorts ports(NodeName name) {
     linkRoot(name);
     Path root = root(name);
-    CommandRunner runner =
-        (timeout, arguments, input) ->
-            new ProcessCommandRunner(nsenterCommand(name)).run(timeout, arguments, input);
+    CommandRunner runner = runner(name);
     return new NodePorts(
         name,
         new IpAddress(lab.node(name).address()),
         ports.docker(root, runner),
         ports.gluster(root, runner),
         ports.host(root, runner));
+  }
+
+  CommandRunner runner(NodeName name) {
+    return (timeout, arguments, input) ->
+        new ProcessCommandRunner(nsenterCommand(name)).run(timeout, arguments, input);
   }
 
   private Path root(NodeName name) {

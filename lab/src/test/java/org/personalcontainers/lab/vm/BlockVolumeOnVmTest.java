@@ -108,7 +108,7 @@ class BlockVolumeOnVmTest {
     vm.run("systemctl", "poweroff");
     await("the VM to power off", () -> !vm.isRunning());
     BlockStoreProbe.Copy copy = store.copies(VOLUME).getFirst();
-    String superblock = copy.node().output("dumpe2fs", "-h", copy.path());
+    String superblock = copy.node().output("dumpe2fs", "-h", VOLUME.image().value());
     lab.boot(vm.name(), BrickDiskState.ATTACHED);
 
     assertFalse(superblock.contains("needs_recovery"), superblock);

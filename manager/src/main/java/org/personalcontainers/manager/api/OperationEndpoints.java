@@ -13,6 +13,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.storage.data.DataDeletionService;
 import org.personalcontainers.manager.storage.data.VolumeMoveService;
 import org.personalcontainers.manager.storage.heal.SplitBrainService;
+import org.personalcontainers.manager.storage.heal.VerificationService;
 import org.personalcontainers.manager.storage.heal.VolumeHealService;
 
 /** Endpoints for long-running operations. */
@@ -87,6 +88,16 @@ record OperationEndpoints(ApiContext context) {
                         request,
                         request.path(ApiParameters.VOLUME),
                         request.query(ApiParameters.FULL_HEAL).orElse(false))),
+        ApiRoute.of(
+            ApiEndpoints.VERIFY_BLOCK_VOLUMES,
+            request ->
+                new VerificationService(context)
+                    .verify(request, request.query(ApiParameters.BLOCK_VOLUME))),
+        ApiRoute.of(
+            ApiEndpoints.RESOLVE_BLOCK_VOLUME,
+            (request, body) ->
+                new VerificationService(context)
+                    .resolve(request, request.path(ApiParameters.BLOCK_VOLUME), body.keep())),
         ApiRoute.of(
             ApiEndpoints.LIST_SPLIT_BRAIN,
             request -> splitBrain.list(request.path(ApiParameters.VOLUME))),

@@ -136,7 +136,8 @@ record StackEndpoints(
             stack.health(),
             stack.startPeriodSeconds(),
             stack.ports(),
-            stack.survivesNodeLoss())
+            stack.survivesNodeLoss(),
+            stack.failoverObstacles())
         : stack;
   }
 

@@ -42,6 +42,7 @@ import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
 import org.personalcontainers.manager.storage.backup.BackupController;
 import org.personalcontainers.manager.storage.data.DataOperationController;
+import org.personalcontainers.manager.storage.heal.VerificationController;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.StateSchema;
@@ -54,6 +55,7 @@ import org.personalcontainers.manager.workload.certificates.AcmeGateway;
 import org.personalcontainers.manager.workload.certificates.CertificateController;
 import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
 import org.personalcontainers.manager.workload.gate.HealthGateController;
+import org.personalcontainers.manager.workload.registry.ImagePullController;
 import org.personalcontainers.manager.workload.registry.ImageUpdateController;
 import org.personalcontainers.manager.workload.registry.PushedImages;
 import org.personalcontainers.manager.workload.registry.RegistryController;
@@ -195,6 +197,16 @@ final class ClusterRuntime implements AutoCloseable {
             "load pushed images",
             observers.log(),
             new PushedImages(service.context())::runPass),
+        PeriodicTask.every(
+            VerificationController.INTERVAL,
+            "verify block volumes",
+            observers.log(),
+            new VerificationController(service.context())::runPass),
+        PeriodicTask.every(
+            ImagePullController.INTERVAL,
+            "pull images for failover",
+            observers.log(),
+            new ImagePullController(service.context())::runPass),
         PeriodicTask.every(
             JobController.INTERVAL,
             "run scheduled jobs",

@@ -21,6 +21,7 @@ import org.personalcontainers.manager.cluster.join.RevocationList;
 import org.personalcontainers.manager.cluster.join.StorageCertificateIssuer;
 import org.personalcontainers.manager.cluster.node.NodeReplacementService;
 import org.personalcontainers.manager.control.agents.AgentConnector;
+import org.personalcontainers.manager.control.agents.DirtyShardLookup;
 import org.personalcontainers.manager.control.agents.FenceSigner;
 import org.personalcontainers.manager.control.agents.HttpAgentGateway;
 import org.personalcontainers.manager.control.reconciler.CommitResult;
@@ -71,7 +72,10 @@ public final class ReconcilerRuntime implements AutoCloseable {
             () -> RevocationList.of(store.all(), store.members().keySet()),
             new FenceSigner(() -> ClusterCaRecords.clusterCa(store.all())),
             connector,
-            step -> resolvePayload(store, issuer, step),
+            step ->
+                step instanceof BlockStep.AttachVolume attach && attach.createBytes().isEmpty()
+                    ? dirtyShards(stateStore, connector, attach)
+                    : resolvePayload(store, issuer, step),
             loop,
             loop,
             THREADS,
@@ -87,6 +91,15 @@ public final class ReconcilerRuntime implements AutoCloseable {
                 ReconcileTiming.DEFAULT,
                 (state, entry) -> NodeReplacementService.writes(store.all(), state, entry)));
     reconciler.watchRaftRole(store, loop);
+  }
+
+  private static Optional<StepPayload> dirtyShards(
+      RaftStateStore stateStore, AgentConnector agents, BlockStep.AttachVolume attach) {
+    return stateStore
+        .state()
+        .map(state -> new DirtyShardLookup(agents, state.spec(), state.ledger().blockStoreBricks()))
+        .flatMap(lookup -> lookup.find(attach.volume()))
+        .map(StepPayload::of);
   }
 
   private static Optional<StepPayload> resolvePayload(

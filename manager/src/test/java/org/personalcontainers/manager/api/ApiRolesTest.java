@@ -156,6 +156,8 @@ class ApiRolesTest {
       admin POST /v1/operations/{operation}/retry
       admin DELETE /v1/volumes/{volume}
       admin POST /v1/named-volumes/move
+      admin POST /v1/block-volumes/verify
+      admin POST /v1/block-volumes/{name}/resolve
       admin DELETE /v1/named-volumes
       admin DELETE /v1/stacks/{stack}/volumes
       admin POST /v1/volumes/{volume}/replicate

@@ -308,6 +308,7 @@ public final class StackApiFixture {
             Optional.of(TraefikLabels.names(name + "_web", labels)),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     StackStatus stack = new StackStatus(new TreeMap<>(Map.of(new ServiceName("web"), service)));
     for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {

@@ -63,6 +63,7 @@ import org.personalcontainers.manager.workload.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.VerificationRecord;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 import org.personalcontainers.transport.identity.ClusterCa;
 import org.personalcontainers.transport.identity.RevokedKeys;
@@ -98,6 +99,7 @@ final class StoredStateSamplesTest {
           json("catalogue", Catalogue.Directory.class),
           json("key", JoinKeyRecord.class),
           json("maintenance", MaintenanceRecord.class),
+          json("verification", VerificationRecord.class),
           json("dynamic-dns", DynamicDnsStatus.class),
           json("registry", RegistryLoginRecord.class),
           text("revoked-keys", RevokedKeys::parse),

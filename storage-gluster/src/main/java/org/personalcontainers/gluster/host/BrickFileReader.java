@@ -25,6 +25,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.BrickFileReport.ChangeType;
@@ -38,6 +40,7 @@ import org.personalcontainers.core.status.VolumeFilePath;
 public final class BrickFileReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private static final int MAX_ENTRIES = 2000;
+  private static final Pattern SHARD = Pattern.compile("/\\.shard/(.{36})(\\.\\d+)");
   private static final String PENDING = "trusted.afr.";
   private static final List<ChangeType> COUNTERS =
       List.of(ChangeType.DATA, ChangeType.METADATA, ChangeType.ENTRY);
@@ -207,11 +210,28 @@ public final class BrickFileReader {
         Optional<VolumeFilePath> parent =
             handles.directoryPath(new Gfid(new String(link, 0, 36, StandardCharsets.US_ASCII)));
         if (parent.isPresent()) {
-          return parent.get().append(VolumeFilePath.of(Arrays.copyOfRange(link, 36, link.length)));
+          return withImageName(
+              parent.get().append(VolumeFilePath.of(Arrays.copyOfRange(link, 36, link.length))));
         }
       }
     }
     return new VolumeFilePath("/gfid:" + gfid);
+  }
+
+  /** Names a shard after its image, such as {@code /blog_db.img.7}. */
+  private VolumeFilePath withImageName(VolumeFilePath path) throws IOException {
+    Matcher shard = SHARD.matcher(path.value());
+    if (shard.matches() && Gfid.isValid(shard.group(1))) {
+      Path base = handles.locate(new Gfid(shard.group(1)));
+      try (DirectoryStream<Path> images = Files.newDirectoryStream(brick, "*.img")) {
+        for (Path image : images) {
+          if (Files.exists(base) && Files.isSameFile(image, base)) {
+            return new VolumeFilePath("/" + image.getFileName() + shard.group(2));
+          }
+        }
+      }
+    }
+    return path;
   }
 
   private static BrickFileReport.Attributes attributes(Path file) throws IOException {

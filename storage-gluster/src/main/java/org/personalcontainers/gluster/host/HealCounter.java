@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.CachedFact;
 import org.personalcontainers.core.status.Fact;
@@ -43,6 +44,8 @@ final class HealCounter {
 
   /** Each count keeps one CPU core busy, and a small node has four. */
   private static final int MAX_CONCURRENT = 4;
+
+  private static final int MAX_SHARDS_IN_USE = 64;
 
   private final GlusterCli gluster;
   private final LongSupplier nanos;
@@ -99,10 +102,22 @@ final class HealCounter {
           .toFact(HealInfoParser::parseActivity)
           .ifKnown()
           .ifPresent(activity -> remember(volume, activity));
-      return HealInfoParser.parseSummary(summary);
+      Fact<Integer> count = HealInfoParser.parseSummary(summary);
+      return areOnlyBeingWritten(volume, count) ? Fact.known(0) : count;
     } finally {
       permits.release();
     }
+  }
+
+  /**
+   * Gluster also counts the shards of the block store that have several writes in progress. The
+   * index has only the shards of which a copy is outdated. An interrupted write loses nothing that
+   * was synced.
+   */
+  private boolean areOnlyBeingWritten(VolumeName volume, Fact<Integer> count) {
+    return volume.equals(BlockVolumeName.STORE)
+        && count.ifKnown().filter(files -> files > 0 && files <= MAX_SHARDS_IN_USE).isPresent()
+        && indexCount(volume).equals(Fact.known(0));
   }
 
   private void remember(VolumeName volume, HealActivity activity) {

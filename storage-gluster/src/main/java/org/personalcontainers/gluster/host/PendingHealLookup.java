@@ -55,17 +55,9 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
   }
 
   private boolean tryMount(VolumeName volume, String mount) {
-    List<String> command =
-        List.of(
-            "mount",
-            "-t",
-            "glusterfs",
-            "-o",
-            "aux-gfid-mount,nosuid,nodev",
-            "localhost:/" + volume,
-            mount);
+
     return outputOf(TIMEOUT, List.of("mkdir", "-p", mount)).isPresent()
-        && outputOf(TIMEOUT, command).isPresent();
+        && outputOf(TIMEOUT, LookupMount.command(volume, mount)).isPresent();
   }
 
   private void lookUp(String mount, String file) {

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -52,6 +53,29 @@ public final class VolumeOptions {
           "performance.quick-read", "off");
 
   /**
+   * The leader keeps these on the block store. With shards, a heal copies only the shards that
+   * changed. Without full locks, writes to different ranges do not wait for each other or for a
+   * heal. Existing files keep their format, and without sharding only the first shard of an image
+   * is visible.
+   */
+  public static final Map<String, String> SHARDING =
+      Map.ofEntries(
+          Map.entry("features.shard", "on"),
+          Map.entry("features.shard-block-size", (BlockVolumeName.SHARD_BYTES >> 20) + "MB"),
+          Map.entry(
+              "features.shard-lru-limit",
+              Long.toString(BlockVolumeGroup.MAX_LIMIT_BYTES / BlockVolumeName.SHARD_BYTES)),
+          Map.entry("cluster.data-self-heal-algorithm", "full"),
+          Map.entry("cluster.ensure-durability", "on"),
+          Map.entry("cluster.full-lock", "off"),
+          // Clears the marks of interrupted writes, for which the leader starts no heal.
+          Map.entry("cluster.heal-timeout", "60"),
+          Map.entry("cluster.lookup-optimize", "off"),
+          Map.entry("cluster.optimistic-change-log", "off"),
+          Map.entry("cluster.shd-max-threads", "2"),
+          Map.entry("performance.enable-least-priority", "off"));
+
+  /**
    * For the block store. Nothing is cached, because ext4 relies on the order of its writes. A brick
    * soon closes the connection of a lost node, and drops its locks and its queued requests.
    */
@@ -76,6 +100,7 @@ public final class VolumeOptions {
   static SortedMap<String, String> of(PlanningInput input, VolumeName volume) {
     TreeMap<String, String> options = new TreeMap<>();
     if (volume.equals(BlockVolumeName.STORE)) {
+      options.putAll(SHARDING);
       options.put(EAGER_LOCK, "off");
     }
     if (input.areMembersKnown()) {

@@ -41,6 +41,7 @@ import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
+import org.personalcontainers.core.image.StandbyImages;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.PendingUpdates;
 import org.personalcontainers.core.json.ProbeResponse;
@@ -52,7 +53,9 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.core.status.DirectorySpace;
+import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.core.status.ShardChecksums;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.TaskDistribution;
@@ -195,6 +198,13 @@ public final class AgentEndpoints {
       declare("POST", "/v1/images/load", "Load the pushed images in the background, and list them")
           .body(PushedImage.Load.class)
           .returnsLarge(ImageList.NodeImages.class);
+  public static final ApiEndpoint<StandbyImages, NoBody> PULL_IMAGES =
+      declare(
+              "POST",
+              "/v1/images/pull",
+              "Pull images in the background; the node's status reports them")
+          .body(StandbyImages.class)
+          .returns(NoBody.class);
   public static final ApiEndpoint<JobList.AgentRequest, JobList.Run> ADVANCE_JOB =
       declare("POST", "/v1/job-runs", "Start a pending run of a scheduled job, and get its state")
           .body(JobList.AgentRequest.class)
@@ -232,6 +242,17 @@ public final class AgentEndpoints {
       declare("POST", "/v1/brick-files", "Get the copies of files in a brick")
           .body(BrickFileReport.Query.class)
           .returnsLarge(BrickFileReport.class);
+  public static final ApiEndpoint<DirtyShards.Query, DirtyShards> LIST_DIRTY_SHARDS =
+      declare(
+              "POST",
+              "/v1/shards/dirty",
+              "List the shards of an image that have an unfinished write in a brick")
+          .body(DirtyShards.Query.class)
+          .returnsLarge(DirtyShards.class);
+  public static final ApiEndpoint<ShardChecksums.Query, ShardChecksums> READ_SHARD_CHECKSUMS =
+      declare("POST", "/v1/shards/checksums", "Get the checksums of a brick's copy of a shard")
+          .body(ShardChecksums.Query.class)
+          .returnsLarge(ShardChecksums.class);
   public static final ApiEndpoint<AgentUploadRequest, UploadResult> UPLOAD =
       declare("POST", "/v1/uploads", "Write a piece of an upload, or check whether it exists")
           .body(AgentUploadRequest.class)

@@ -271,6 +271,36 @@ public final class DockerApiClient {
             .build());
   }
 
+  /**
+   * Receives one message of a stream. An exception closes the connection, which cancels the
+   * request.
+   */
+  public interface MessageConsumer {
+    void accept(JsonNode message) throws IOException;
+  }
+
+  /** Sends a request whose response is a stream of JSON messages, such as a pull. */
+  public void postAndFollow(String path, Map<String, String> headers, MessageConsumer consumer)
+      throws IOException {
+    try (BoundedHttpClient client = BoundedHttpClient.unix(socket);
+        StreamedResponse response =
+            client.stream("POST", PATH_PREFIX + path, headers, new byte[0], timeout)) {
+      if (response.status() >= 300) {
+        throw new IOException(message(response.readAll(MAX_BYTES, timeout).text()));
+      }
+      response.parse(
+          timeout,
+          body -> {
+            try (JsonParser parser = JSON.createParser(body)) {
+              while (parser.nextToken() != null) {
+                consumer.accept(JSON.readTree(parser));
+              }
+            }
+            return EMPTY;
+          });
+    }
+  }
+
   /** Sends a request after which Docker uses the connection for the streams of a process. */
   public StreamedResponse attach(String path, JsonNode body) throws IOException {
     try (BoundedHttpClient client = BoundedHttpClient.unix(socket)) {

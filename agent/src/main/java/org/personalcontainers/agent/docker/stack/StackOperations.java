@@ -46,6 +46,7 @@ public final class StackOperations {
   private final DockerStackDeployCommand runner;
   private final StackConfigsAndSecrets objects;
   private final ImageDigestResolver digestResolver;
+  private final ArchitectureConstraints architectures;
   private final Supplier<Fact<Integer>> linkMtu;
   private final Duration removalTimeout;
 
@@ -58,6 +59,7 @@ public final class StackOperations {
     this.linkMtu = linkMtu;
     this.removalTimeout = removalTimeout;
     this.runner = runner;
+    this.architectures = new ArchitectureConstraints(api, registry::lastResult);
     this.objects = new StackConfigsAndSecrets(api);
     this.digestResolver = new ImageDigestResolver(registry, System::nanoTime);
   }
@@ -162,7 +164,9 @@ public final class StackOperations {
 
   private DaemonResult deployChanged(
       StackName name, RunningStackDiff diff, RenderedStack changed, ServiceCredentials logins) {
-    RenderedStack pinned = digestResolver.pin(diff.running(), changed, logins.credentials());
+    RenderedStack pinned =
+        architectures.apply(
+            digestResolver.pin(diff.running(), changed, logins.credentials()), diff.running());
     return logins.isNeeded(diff.running())
         ? runner.deploy(name, logins.label(pinned), logins.clientConfig(diff.file()))
         : runner.deploy(name, pinned);
@@ -416,10 +420,16 @@ public final class StackOperations {
     }
 
     private CompletableFuture<String> resolve(String image, List<RegistryCredential> credentials) {
-      return image.contains("@") || PushedImage.isPushed(image)
+      // An image with a digest is inspected too, for its platforms.
+      return PushedImage.isPushed(image)
           ? CompletableFuture.completedFuture(image)
           : digest(image, RegistryCredential.find(credentials, image))
-              .thenApply(resolved -> resolved.map(digest -> image + "@" + digest).orElse(image));
+              .thenApply(
+                  resolved ->
+                      resolved
+                          .filter(_ -> !image.contains("@"))
+                          .map(digest -> image + "@" + digest)
+                          .orElse(image));
     }
 
     private CompletableFuture<Optional<String>> digest(

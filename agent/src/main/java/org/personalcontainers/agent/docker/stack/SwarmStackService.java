@@ -20,7 +20,9 @@ import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -102,7 +104,26 @@ public record SwarmStackService(
         ingressNames(spec),
         Optional.empty(),
         Optional.of(spec.path("Labels").has(DatabaseEngine.LABEL)),
-        Optional.empty());
+        Optional.empty(),
+        scheduling(spec));
+  }
+
+  private static Optional<ServiceStatus.Scheduling> scheduling(JsonNode spec) {
+    JsonNode labels = spec.path("Labels");
+    if (!labels.has(ServiceHashLabel.NAME)
+        || spec.path("Mode").has("Global")
+        || spec.path("Mode").has("GlobalJob")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ServiceStatus.Scheduling(
+            spec.at("/TaskTemplate/Placement/Constraints")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(constraint -> !constraint.contains(BlockVolumeName.LABEL_PREFIX))
+                .toList(),
+            spec.at("/TaskTemplate/Resources/Reservations/MemoryBytes").asLong() >> 20,
+            !labels.has(StackExtensions.NO_PRE_PULL_LABEL)));
   }
 
   private static Optional<SortedSet<String>> ingressNames(JsonNode spec) {
@@ -313,7 +334,7 @@ public record SwarmStackService(
         && !canComplete();
   }
 
-  private List<String> placementConstraints() {
+  List<String> placementConstraints() {
     return json.at("/Spec/TaskTemplate/Placement/Constraints")
         .valueStream()
         .map(JsonNode::asText)

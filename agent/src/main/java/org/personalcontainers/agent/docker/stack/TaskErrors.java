@@ -240,14 +240,6 @@ public final class TaskErrors {
                 "^(manifest for|repository) \\S+ not found",
                 "^(Get|Head) \"https?://[^/]+/v2/"));
 
-    /** The platforms that each kernel architecture can run, the native one first. */
-    private static final Map<String, List<String>> PLATFORMS =
-        Map.of(
-            "x86_64", List.of("linux/amd64", "linux/386"),
-            "aarch64", List.of("linux/arm64", "linux/arm"),
-            "armv7l", List.of("linux/arm"),
-            "riscv64", List.of("linux/riscv64"));
-
     /**
      * Returns the error with its cause and remedy, or unchanged if the image is not the cause.
      *
@@ -300,7 +292,10 @@ public final class TaskErrors {
           .valueStream()
           .filter(node -> node.path("ID").equals(task.path("NodeID")))
           .findFirst()
-          .map(node -> PLATFORMS.get(node.at("/Description/Platform/Architecture").asText()))
+          .map(
+              node ->
+                  ArchitectureConstraints.PLATFORMS.get(
+                      node.at("/Description/Platform/Architecture").asText()))
           .filter(supported -> Collections.disjoint(supported, manifest.platforms()))
           .map(
               supported ->

@@ -53,7 +53,8 @@ public final class SwarmNodeMapper {
         labels(spec),
         state(node),
         version(node),
-        createdAt(node));
+        createdAt(node),
+        Optional.ofNullable(node.at("/Description/Platform/Architecture").textValue()));
   }
 
   public static Optional<Instant> createdAt(JsonNode node) {

@@ -79,9 +79,9 @@ class ImageDigestResolverTest extends StackDaemonFixture {
   }
 
   @Test
-  void doesNotResolveImageWithDigest() {
+  void keepsTheDigestOfTheFile() {
+    stubRegistry(NEW);
     assertDeployed(OLD, OLD, CONTENT, List.of());
-    assertEquals(List.of(), daemon.requests());
   }
 
   @Test

@@ -49,6 +49,7 @@ class StackInspectorTest extends StackDaemonFixture {
             .running(2)
             .version(41)
             .replicas(Optional.of(2))
+            .scheduling(new ServiceStatus.Scheduling(List.of(), 0, true))
             .build();
     assertEquals(expected, web(service(2, NO_UPDATE)));
     assertEquals(4, daemon.requests().size());

@@ -175,6 +175,7 @@ final class ComposeRenderer {
           Mapping result = all;
           for (String key : all.byKey().keySet()) {
             result = YamlTreeEdits.withoutSetting(result, key, VolumeMount.SIZE_KEY);
+            result = YamlTreeEdits.withoutSetting(result, key, VolumeMount.INITIAL_SIZE_KEY);
           }
           return result;
         });

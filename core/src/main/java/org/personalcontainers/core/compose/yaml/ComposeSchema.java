@@ -233,7 +233,7 @@ final class ComposeSchema {
   private static ValueSchema volume() {
     return MappingSchemaBuilder.of(TEXT, "name", "driver")
         .and(oneOf("block", "local", "shared"), VolumeMount.STORAGE_KEY)
-        .and(ScalarType.BYTES, VolumeMount.SIZE_KEY)
+        .and(ScalarType.BYTES, VolumeMount.SIZE_KEY, VolumeMount.INITIAL_SIZE_KEY)
         .and(TEXT_BY_NAME, "driver_opts")
         .and(EXTERNAL, "external")
         .and(LABELS, "labels")

@@ -87,7 +87,8 @@ public final class ComposeYaml {
     Mapping routed =
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(OnlyIfFilter.apply(document), all);
-    Mapping translated = translate(routed, diagnostics);
+    Mapping translated =
+        StackExtensions.withPrePull(translate(routed, diagnostics), tree, normalizer);
     boolean isolated =
         new ComposeNode(KeyPath.ROOT, tree)
             .child(StackIsolation.KEY)
@@ -207,6 +208,25 @@ public final class ComposeYaml {
             YamlTreeEdits.update(service, "deploy", deploy -> addConstraint(deploy, constraint)));
   }
 
+  /** Like {@link #withConstraints}, for any number of constraints. */
+  public static String withAllConstraints(
+      ComposeFile rendered, Map<ServiceName, List<String>> constraints) {
+    return editServices(
+        rendered,
+        constraints,
+        (service, added) ->
+            YamlTreeEdits.update(
+                service,
+                "deploy",
+                deploy -> {
+                  Mapping result = deploy;
+                  for (String constraint : added) {
+                    result = addConstraint(result, constraint);
+                  }
+                  return result;
+                }));
+  }
+
   static Mapping addConstraint(Mapping deploy, String constraint) {
     return YamlTreeEdits.update(
         deploy,
@@ -225,17 +245,15 @@ public final class ComposeYaml {
         service);
   }
 
-  private static String editServices(
-      ComposeFile rendered,
-      Map<ServiceName, String> arguments,
-      BiFunction<Mapping, String, Mapping> change) {
+  private static <T> String editServices(
+      ComposeFile rendered, Map<ServiceName, T> arguments, BiFunction<Mapping, T, Mapping> change) {
     return ComposePrinter.print(
         YamlTreeEdits.update(
             rendered.document(),
             "services",
             services -> {
               Mapping changed = services;
-              for (Map.Entry<ServiceName, String> argument : arguments.entrySet()) {
+              for (Map.Entry<ServiceName, T> argument : arguments.entrySet()) {
                 changed =
                     YamlTreeEdits.update(
                         changed,

@@ -108,15 +108,24 @@ public final class NamedVolumes {
     List<BlockVolumeGroup> all = new ArrayList<>();
     for (Group group : groups(mounts)) {
       SortedMap<BlockVolumeName, Long> limits = new TreeMap<>();
+      SortedMap<BlockVolumeName, Long> initial = new TreeMap<>();
       SortedSet<String> constraints = new TreeSet<>(group.constraints());
       for (VolumeMount mount : group.mounts()) {
+        BlockVolumeName volume = new BlockVolumeName(mount.volume());
         limits.merge(
-            new BlockVolumeName(mount.volume()),
-            mount.limitBytes().orElse(BlockVolumeGroup.DEFAULT_LIMIT_BYTES),
+            volume,
+            BlockVolumeName.wholeShards(
+                mount.limitBytes().orElse(BlockVolumeGroup.DEFAULT_LIMIT_BYTES)),
             Math::max);
+        mount
+            .initialBytes()
+            .ifPresent(
+                bytes -> initial.merge(volume, BlockVolumeName.wholeShards(bytes), Math::max));
         node(mount.service()).ifPresent(node -> constraints.add("node.hostname == " + node));
       }
-      all.add(new BlockVolumeGroup(limits, group.services(), List.copyOf(constraints)));
+      all.add(
+          new BlockVolumeGroup(
+              limits, group.services(), List.copyOf(constraints), Optional.of(initial)));
     }
     return all;
   }

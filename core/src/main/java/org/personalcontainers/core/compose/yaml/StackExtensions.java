@@ -14,8 +14,15 @@ import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
-/** Reads the top-level extension keys {@code x-notes} and {@code x-registry-login}. */
+/**
+ * Reads the top-level extension keys {@code x-notes}, {@code x-registry-login} and {@code
+ * x-pre-pull}.
+ */
 public final class StackExtensions {
+  /** Marks the services of a stack with {@code x-pre-pull: false}. */
+  public static final String NO_PRE_PULL_LABEL = "org.personalcontainers.no-pre-pull";
+
+  private static final String PRE_PULL = "x-pre-pull";
   private static final String NOTES = "x-notes";
   private static final String REGISTRY_LOGIN = "x-registry-login";
   private static final ValueSchema LOGIN_SCHEMA =
@@ -51,6 +58,24 @@ public final class StackExtensions {
 
   public static boolean mentionsRegistryLogin(String text) {
     return text.contains(REGISTRY_LOGIN);
+  }
+
+  /**
+   * Returns the normalized document with the label that {@code x-pre-pull} in the source asks for.
+   */
+  static Mapping withPrePull(Mapping document, Mapping tree, ComposeNormalizer normalizer) {
+    return normalize(tree, PRE_PULL, ValueSchema.ScalarType.FLAG, normalizer)
+            .filter(it -> it.hasText("false"))
+            .isEmpty()
+        ? document
+        : YamlTreeEdits.mapServices(
+            document,
+            (_, service) ->
+                YamlTreeEdits.update(
+                    service,
+                    "deploy",
+                    deploy ->
+                        YamlTreeEdits.withSetting(deploy, "labels", NO_PRE_PULL_LABEL, "true")));
   }
 
   static void validate(Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {

@@ -34,7 +34,11 @@ public final class StackIsolation {
                       volume.path().last(),
                       old ->
                           YamlTreeEdits.retainKeys(
-                              old, Set.of(VolumeMount.STORAGE_KEY, VolumeMount.SIZE_KEY))));
+                              old,
+                              Set.of(
+                                  VolumeMount.STORAGE_KEY,
+                                  VolumeMount.SIZE_KEY,
+                                  VolumeMount.INITIAL_SIZE_KEY))));
     }
     YamlNode.Mapping empty = YamlTreeEdits.empty(document.position());
     YamlNode internal = new YamlNode.Scalar(document.position(), "true", YamlNode.Style.PLAIN);

@@ -3,6 +3,7 @@ package org.personalcontainers.core.compose.yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -25,14 +26,40 @@ public final class VolumeDefinitionCheck {
                     node,
                     "x-storage cannot be combined with external, driver or driver_opts",
                     "remove x-storage, or the other key"));
-    for (ComposeNode size : volume.child(VolumeMount.SIZE_KEY).stream().toList()) {
-      if (Long.parseLong(size.text().orElseThrow()) < MIN_BYTES) {
-        diagnostics.reject(
-            size, "a block volume needs at least 64M", "use a size with a unit, such as 50G");
-      } else if (storage.filter(node -> !node.hasText(StorageKind.BLOCK.keyword())).isPresent()) {
-        diagnostics.warn(size, "x-size has no effect: it limits only block volumes", "remove it");
+    for (String key : List.of(VolumeMount.SIZE_KEY, VolumeMount.INITIAL_SIZE_KEY)) {
+      for (ComposeNode size : volume.child(key).stream().toList()) {
+        if (bytes(size) < MIN_BYTES) {
+          diagnostics.reject(
+              size, "a block volume needs at least 64M", "use a size with a unit, such as 50G");
+        } else if (storage.filter(node -> !node.hasText(StorageKind.BLOCK.keyword())).isPresent()) {
+          diagnostics.warn(
+              size, key + " has no effect: it applies only to block volumes", "remove it");
+        } else if (bytes(size) > BlockVolumeGroup.MAX_LIMIT_BYTES) {
+          diagnostics.reject(
+              size,
+              "a block volume can have at most 1024G",
+              "keep larger data on the shared volume, with x-storage: shared");
+        }
       }
     }
+    long limit =
+        volume
+            .child(VolumeMount.SIZE_KEY)
+            .map(VolumeDefinitionCheck::bytes)
+            .orElse(BlockVolumeGroup.DEFAULT_LIMIT_BYTES);
+    volume
+        .child(VolumeMount.INITIAL_SIZE_KEY)
+        .filter(size -> bytes(size) > limit)
+        .ifPresent(
+            size ->
+                diagnostics.reject(
+                    size,
+                    "the initial size exceeds the volume's limit of " + (limit >> 20) + "M",
+                    "lower it, or raise x-size"));
+  }
+
+  private static long bytes(ComposeNode size) {
+    return Long.parseLong(size.text().orElseThrow());
   }
 
   /**
@@ -57,6 +84,7 @@ public final class VolumeDefinitionCheck {
                 .filter(
                     path ->
                         path.isWithin(BlockVolumeName.STORE_MOUNT)
+                            || path.isWithin(BlockVolumeName.CLIENT_ROOT)
                             || path.isWithin(BlockVolumeName.MOUNT_ROOT))
                 .map(path -> path + " is reserved for block volumes and cannot be mounted"))
         .distinct()

@@ -29,6 +29,7 @@ import org.personalcontainers.core.spec.tree.KeyPath;
  * @param directory the source of a bind mount
  * @param requested the value of {@code x-storage}
  * @param limitBytes the value of {@code x-size}
+ * @param initialBytes the value of {@code x-initial-size}
  */
 public record VolumeMount(
     ComposeService service,
@@ -38,9 +39,11 @@ public record VolumeMount(
     Definition definition,
     Optional<HostPath> directory,
     Optional<StorageKind> requested,
-    Optional<Long> limitBytes) {
+    Optional<Long> limitBytes,
+    Optional<Long> initialBytes) {
   static final String STORAGE_KEY = "x-storage";
   static final String SIZE_KEY = "x-size";
+  static final String INITIAL_SIZE_KEY = "x-initial-size";
   static final String BLOCK_SUFFIX = BlockVolumeName.DOCKER_SUFFIX;
   private static final String SHARED_SUFFIX = ".volume";
 
@@ -85,6 +88,7 @@ public record VolumeMount(
                               : Definition.PATH,
                           Optional.of(path),
                           Optional.empty(),
+                          Optional.empty(),
                           Optional.empty()));
       case ServiceMount.LocalBind _, ServiceMount.Ephemeral _ -> Optional.empty();
     };
@@ -112,7 +116,8 @@ public record VolumeMount(
         !block && (hasDriver(volume) || name.contains("{{")) ? Definition.CUSTOM : plain,
         Optional.empty(),
         volume.textAt(STORAGE_KEY).map(text -> StorageKind.valueOf(text.toUpperCase(Locale.ROOT))),
-        volume.textAt(SIZE_KEY).map(Long::valueOf));
+        volume.textAt(SIZE_KEY).map(Long::valueOf),
+        volume.textAt(INITIAL_SIZE_KEY).map(Long::valueOf));
   }
 
   static boolean hasDriver(ComposeNode volume) {

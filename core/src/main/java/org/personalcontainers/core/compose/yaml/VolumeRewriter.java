@@ -28,7 +28,7 @@ public final class VolumeRewriter {
   private VolumeRewriter() {}
 
   /**
-   * Returns the file to render. It keeps {@code x-size} on its block volumes.
+   * Returns the file to render. It keeps the sizes on its block volumes.
    *
    * @param kinds the kind of each of the file's {@link VolumeMount}s, by volume
    * @param directories returns the directory of a named volume that is shared
@@ -62,8 +62,7 @@ public final class VolumeRewriter {
         old ->
             kind == StorageKind.BLOCK
                 ? blockDefinition(old, new BlockVolumeName(mount.volume()))
-                : YamlTreeEdits.without(
-                    YamlTreeEdits.without(old, VolumeMount.STORAGE_KEY), VolumeMount.SIZE_KEY);
+                : withoutStorageKeys(old);
     YamlNode.Mapping document =
         YamlTreeEdits.update(
             file.document(),
@@ -85,8 +84,16 @@ public final class VolumeRewriter {
     return file.with(document, file.services());
   }
 
+  private static YamlNode.Mapping withoutStorageKeys(YamlNode.Mapping definition) {
+    YamlNode.Mapping result = YamlTreeEdits.without(definition, VolumeMount.STORAGE_KEY);
+    result = YamlTreeEdits.without(result, VolumeMount.SIZE_KEY);
+    return YamlTreeEdits.without(result, VolumeMount.INITIAL_SIZE_KEY);
+  }
+
   private static YamlNode.Mapping blockDefinition(YamlNode.Mapping old, BlockVolumeName volume) {
-    YamlNode.Mapping kept = YamlTreeEdits.retainKeys(old, Set.of("labels", VolumeMount.SIZE_KEY));
+    YamlNode.Mapping kept =
+        YamlTreeEdits.retainKeys(
+            old, Set.of("labels", VolumeMount.SIZE_KEY, VolumeMount.INITIAL_SIZE_KEY));
     return YamlTreeEdits.withSettings(
         YamlTreeEdits.withDefault(kept, "name", volume.dockerVolume()),
         "driver_opts",

@@ -41,6 +41,7 @@ public final class SequentialStatusCollector {
         Optional.empty(),
         Optional.of(host.jobs()),
         Optional.empty(),
-        host.blocks().status().ifKnown());
+        host.blocks().status().ifKnown(),
+        Optional.empty());
   }
 }

@@ -33,6 +33,7 @@ final class SimJobs {
       case BackgroundJob.LookUpFiles _,
           BackgroundJob.AwaitHeal _,
           BackgroundJob.SaveVersions _,
+          BackgroundJob.SaveShards _,
           BackgroundJob.OverwriteVersions _ ->
           withBrickDisk();
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);

@@ -9,8 +9,10 @@ import java.util.function.Supplier;
 import org.personalcontainers.core.port.BlockDevices;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
+import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.Fact;
 
 /**
@@ -71,7 +73,12 @@ final class SimulatedBlockDevices implements BlockDevices {
   }
 
   @Override
-  public DaemonResult attach(BlockVolumeName volume, long generation, Optional<Long> createBytes) {
+  public DaemonResult attach(
+      BlockVolumeName volume,
+      long generation,
+      Optional<Long> createBytes,
+      DirtyShards dirty,
+      Optional<HostPath> savedShards) {
     return ifResponsive(
         () -> {
           if (usable(volume, generation).isPresent()) {
@@ -148,6 +155,11 @@ final class SimulatedBlockDevices implements BlockDevices {
     }
     machine.effect("file system of " + volume, () -> device.sizeBytes = device.image.sizeBytes);
     return new DaemonResult.Done();
+  }
+
+  @Override
+  public boolean resizesMountedVolumes() {
+    return true;
   }
 
   @Override

@@ -217,7 +217,7 @@ public final class MaintenanceController {
     commit(
         phase,
         state ->
-            next == Phase.DRAIN && state.ledger().operations().running().size() > 1
+            next == Phase.DRAIN && state.ledger().operations().blocking().size() > 1
                 ? state
                 : BackupService.enqueue(
                     with(state, phase, moved),

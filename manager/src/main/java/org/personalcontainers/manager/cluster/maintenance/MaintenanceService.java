@@ -43,7 +43,11 @@ public record MaintenanceService(
    * An unfinished upgrade causes these, and another upgrade resolves them. A drain can fail a job.
    */
   private static final List<FindingCode> IGNORED =
-      List.of(FindingCode.MIXED_VERSIONS, FindingCode.OPERATION_FAILED, FindingCode.JOB_FAILED);
+      List.of(
+          FindingCode.MIXED_VERSIONS,
+          FindingCode.OPERATION_FAILED,
+          FindingCode.JOB_FAILED,
+          FindingCode.FAILOVER_NOT_READY);
 
   public MaintenanceStatus status() {
     MaintenanceSpec settings = context.state().spec().maintenanceOrDefault();
@@ -104,7 +108,7 @@ public record MaintenanceService(
                         && task.phase().compareTo(MaintainNodes.Phase.DRAIN) < 0)
             .map(it -> EventSubject.Kind.OPERATION.named(it.id()))
             .toList();
-    return operations.running().isEmpty()
+    return operations.blocking().isEmpty()
         && health
             .get()
             .flatMap(HealthMonitor::latest)
@@ -113,7 +117,9 @@ public record MaintenanceService(
                     report.findings().stream()
                         .allMatch(
                             it ->
-                                it.severity() == Severity.INFO || harmless.contains(it.subject())))
+                                it.severity() == Severity.INFO
+                                    || it.code() == FindingCode.FAILOVER_NOT_READY
+                                    || harmless.contains(it.subject())))
             .isPresent();
   }
 

@@ -22,6 +22,7 @@ import org.personalcontainers.manager.cluster.node.DrainCheck.PinnedServices;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.BindMountUsers;
+import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 
@@ -49,7 +50,22 @@ public record NodeSafetyView(ApiContext context, StackTaskLookup tasks) {
         reasons.isEmpty(),
         reasons,
         input.swarm().map(swarm -> pinnedServices(node, input, swarm)).orElse(List.of()),
-        movingVolumes(node, input));
+        movingVolumes(node, input),
+        stoppedStacks(node, input));
+  }
+
+  private List<NodeSafety.Stack> stoppedStacks(NodeName node, PlanningInput input) {
+    return new StackListBuilder(input, Set.of(), StackRepository.of(context), _ -> Optional.empty())
+        .all().stream()
+            .map(
+                stack ->
+                    new NodeSafety.Stack(
+                        stack.name(),
+                        stack.failoverObstacles().stream()
+                            .filter(it -> it.nodes().contains(node))
+                            .toList()))
+            .filter(stack -> !stack.obstacles().isEmpty())
+            .toList();
   }
 
   private static List<BlockVolumeName> movingVolumes(NodeName node, PlanningInput input) {

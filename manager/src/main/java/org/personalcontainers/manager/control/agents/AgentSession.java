@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
@@ -229,6 +230,9 @@ final class AgentSession implements AutoCloseable {
   }
 
   private static String payloadReplacedMessage(NodeStep step) {
+    if (step instanceof BlockStep.AttachVolume) {
+      return "too few nodes with a brick have reported their unfinished writes";
+    }
     return step instanceof SwarmStep.DeployStack deploy
         ? "stack "
             + deploy.stack()

@@ -7,6 +7,6 @@ import org.personalcontainers.core.step.NodeStep;
 /** Looks up the payload that is sent with a step. Thread-safe. */
 @FunctionalInterface
 public interface PayloadResolver {
-  /** Returns empty if the content that the step refers to has been replaced. */
+  /** Returns empty if the content that the step refers to has been replaced or is unavailable. */
   Optional<StepPayload> resolve(NodeStep step);
 }

@@ -40,6 +40,8 @@ public record OperationView(Ledger ledger, Plan plan) {
       case OperationTask.ChangeBricks _ -> OperationList.Kind.CHANGE_BRICKS;
       case OperationTask.SwitchStorageTls _ -> OperationList.Kind.SWITCH_STORAGE_TLS;
       case OperationTask.MaintainNodes _ -> OperationList.Kind.MAINTAIN_NODES;
+      case OperationTask.VerifyCopies _ -> OperationList.Kind.VERIFY_VOLUME;
+      case OperationTask.ResolveCopies _ -> OperationList.Kind.RESOLVE_VOLUME;
       case OperationTask.Rebalance _ -> OperationList.Kind.REBALANCE;
       case OperationTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
       case OperationTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;
@@ -56,6 +58,16 @@ public record OperationView(Ledger ledger, Plan plan) {
   public OperationList.Item of(Operation operation) {
     Set<PlanSubject> subjects = new HashSet<>(Set.of(OperationSteps.subject(operation)));
     Optional<OperationProgress> progress = Optional.empty();
+    // The plan omits a comparison, because the cluster is converged meanwhile.
+    if (operation.isRunning()
+        && operation.task() instanceof OperationTask.VerifyCopies(var volumes, var position)) {
+      progress =
+          Optional.of(
+              new OperationProgress(
+                  "comparing the copies of volume " + volumes.get(position.volume()),
+                  position.shard(),
+                  position.shards()));
+    }
     List<DeferredChange> items = operation.isRunning() ? plan.waiting() : List.of();
     for (DeferredChange item : items.reversed()) {
       if (item.reason() instanceof Reason.InProgress(var id, String phase, long done, long total)

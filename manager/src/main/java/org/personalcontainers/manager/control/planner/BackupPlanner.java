@@ -152,7 +152,7 @@ record BackupPlanner(
             .group()
             .limitBytes()
             .getOrDefault(volume, 0L);
-    long size = Math.min(limit, Math.ceilDiv(required, GIB) * GIB);
+    long size = BlockVolumeName.wholeShards(Math.min(limit, Math.ceilDiv(required, GIB) * GIB));
     if (size > device.sizeBytes()) {
       steps.progress("enlarging volume " + volume, 0, 0);
       steps.add(new BlockStep.GrowVolume(node, volume, device.generation(), size));

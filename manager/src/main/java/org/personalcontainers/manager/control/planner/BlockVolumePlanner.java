@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.BrickFenceCheck;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
@@ -30,11 +33,13 @@ import org.personalcontainers.core.step.WriteLedger;
 final class BlockVolumePlanner {
   private static final long INITIAL_BYTES = 1L << 30;
 
-  /** A device has whole sectors, so it does not reach every limit exactly. */
-  private static final long MIN_GROWTH_BYTES = 1L << 20;
-
   private static final long MAX_GROWTH_BYTES = 4L << 30;
   private static final int GROWTH_PERCENT = 60;
+
+  /** A volume of this size has enough room left at a higher usage. */
+  private static final long LARGE_BYTES = 16L << 30;
+
+  private static final int LARGE_GROWTH_PERCENT = 75;
 
   private final PlanningInput input;
   private final PlanBuilder builder;
@@ -159,12 +164,12 @@ final class BlockVolumePlanner {
       detach(volume, node, record.generation());
     } else {
       Optional.ofNullable(placement.claims().get(volume))
-          .map(claim -> claim.group().limitBytes().get(volume))
+          .map(BlockPlacement.Claim::group)
           .ifPresent(
-              limit ->
+              group ->
                   device.ifPresentOrElse(
-                      found -> grow(volume, node, found, limit),
-                      () -> attach(volume, record, limit)));
+                      found -> grow(volume, node, found, group),
+                      () -> attach(volume, record, group)));
     }
   }
 
@@ -182,7 +187,7 @@ final class BlockVolumePlanner {
     }
   }
 
-  private void attach(BlockVolumeName volume, BlockLedger.Volume record, long limit) {
+  private void attach(BlockVolumeName volume, BlockLedger.Volume record, BlockVolumeGroup group) {
     NodeName node = record.node();
     boolean attachedElsewhere =
         input.statuses().keySet().stream()
@@ -208,20 +213,41 @@ final class BlockVolumePlanner {
     } else if (record.created()) {
       builder.add(
           subject(volume),
-          new BlockStep.AttachVolume(node, volume, record.generation(), Optional.empty()));
+          new BlockStep.AttachVolume(
+              node, volume, record.generation(), Optional.empty(), savedShards(volume)));
     } else {
-      long bytes = Math.min(INITIAL_BYTES, limit);
+      long bytes = Math.min(group.initialBytes(volume).orElse(INITIAL_BYTES), limit(volume, group));
       var step = new BlockStep.AttachVolume(node, volume, record.generation(), Optional.of(bytes));
       allocations.add(new Allocation(volume, bytes, step));
     }
   }
 
-  private void grow(BlockVolumeName volume, NodeName node, BlockStatus.Device device, long limit) {
+  private Optional<HostPath> savedShards(BlockVolumeName volume) {
+    return input.ledger().operations().running(OperationTask.ResolveCopies.class).stream()
+        .filter(
+            task ->
+                task.name().equals(volume) && task.phase() == OperationTask.DataTask.Phase.WORKING)
+        .map(task -> task.saveDirectory(task.keep()))
+        .findFirst();
+  }
+
+  private static long limit(BlockVolumeName volume, BlockVolumeGroup group) {
+    return Math.min(group.limitBytes().getOrDefault(volume, 0L), BlockVolumeGroup.MAX_LIMIT_BYTES);
+  }
+
+  private void grow(
+      BlockVolumeName volume, NodeName node, BlockStatus.Device device, BlockVolumeGroup group) {
     long size = device.sizeBytes();
+    boolean isFilling =
+        device.usedPercent() >= (size < LARGE_BYTES ? GROWTH_PERCENT : LARGE_GROWTH_PERCENT);
+    long wanted =
+        isFilling
+            ? size + Math.min(size, MAX_GROWTH_BYTES)
+            : group.initialBytes(volume).orElse(size);
+    long grown = Math.min(limit(volume, group), wanted);
     if (device.state() == BlockStatus.State.ATTACHING) {
       await(volume, node, "the volume to be checked and mounted");
-    } else if (device.usedPercent() >= GROWTH_PERCENT && limit - size >= MIN_GROWTH_BYTES) {
-      long grown = Math.min(limit, size + Math.min(size, MAX_GROWTH_BYTES));
+    } else if (grown - size >= BlockVolumeName.SHARD_BYTES) {
       var step = new BlockStep.GrowVolume(node, volume, device.generation(), grown);
       allocations.add(new Allocation(volume, grown - size, step));
     }

@@ -200,7 +200,7 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
   }
 
   private Optional<String> otherOperation() {
-    return input.ledger().operations().running().stream()
+    return input.ledger().operations().blocking().stream()
         .filter(other -> !other.equals(operation))
         .findFirst()
         .map(other -> "operation %s (%s)".formatted(other.id(), other.task().description()));

@@ -1,12 +1,14 @@
 package org.personalcontainers.manager.control.planner;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.DataLocation;
@@ -47,6 +49,8 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
         case OperationTask.DataTask task when task.phase() == Phase.COMMITTING ->
             steps.progress("saving the change", 0, 0);
         case OperationTask.MoveData task -> planner.move(task);
+        case OperationTask.ResolveCopies task -> planner.resolve(task);
+
         case OperationTask.DeleteData task -> planner.delete(task);
         default -> {}
       }
@@ -66,6 +70,46 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
     } else {
       steps.progress("attaching the volume on " + task.node(), 0, 0);
     }
+  }
+
+  /** In the second phase, {@link BlockVolumePlanner} attaches the volume with the saved shards. */
+  private void resolve(OperationTask.ResolveCopies task) {
+    if (task.phase() == Phase.WORKING) {
+      if (isAvailable(new DataLocation.Block(task.name()), task.keep().node())) {
+        steps.advance(Phase.COMMITTING);
+      } else {
+        steps.progress("replacing the shards", 0, 0);
+      }
+    } else if (placement.claims().containsKey(task.name())) {
+      steps.fail("another stack uses the volume; stop it first");
+    } else if (!input.ledger().blockStoreBricks().contains(task.keep())) {
+      steps.fail("the brick on " + task.keep().node() + " was replaced");
+    } else if (input.ledger().blocks().holder(task.name()).isPresent()) {
+      steps.progress("stopping stack " + task.stack(), 0, 0);
+    } else if (saveShards(task)) {
+      steps.advance(Phase.WORKING);
+    }
+  }
+
+  /** The chosen copy is last, because only the other bricks can tell that it is outdated. */
+  private boolean saveShards(OperationTask.ResolveCopies task) {
+    List<BrickLocation> bricks = new ArrayList<>(input.ledger().blockStoreBricks());
+    bricks.sort(Comparator.comparing(task.keep()::equals));
+    for (BrickLocation brick : bricks) {
+      var job =
+          new BackgroundJob.SaveShards(
+              brick.path(),
+              task.name(),
+              task.shards(),
+              task.saveDirectory(brick),
+              brick.equals(task.keep()));
+      if (steps
+          .awaitJob("saving the copy on " + brick.node(), brick.node(), "save", job)
+          .isEmpty()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void move(OperationTask.MoveData task) {
@@ -131,7 +175,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   private boolean grow(
       BlockVolumeName volume, NodeName node, long required, long limit, DataUsage store) {
     BlockStatus.Device device = device(volume, node).orElseThrow();
-    long size = Math.min(limit, Math.ceilDiv(required, GIB) * GIB);
+    long size = BlockVolumeName.wholeShards(Math.min(limit, Math.ceilDiv(required, GIB) * GIB));
     if (required > limit) {
       steps.fail(
           "the files need %s, but the volume's limit is %s; set x-size in the compose file"

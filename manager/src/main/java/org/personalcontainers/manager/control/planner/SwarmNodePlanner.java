@@ -1,6 +1,8 @@
 package org.personalcontainers.manager.control.planner;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -9,6 +11,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.FailoverCheck;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -25,6 +28,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
@@ -219,6 +223,11 @@ final class SwarmNodePlanner implements ResourcePlanner {
         await("the floating address to move");
         return member.availability();
       }
+      Optional<NodeName> pulling = pullingNode(stacks.values());
+      if (pulling.isPresent() && member.availability() != Availability.DRAIN) {
+        await(pulling.get() + " to pull the images of the services that move");
+        return member.availability();
+      }
       // One service at a time, because the other nodes may be small.
       for (var stack : stacks.entrySet()) {
         for (var service : stack.getValue().services().entrySet()) {
@@ -255,6 +264,42 @@ final class SwarmNodePlanner implements ResourcePlanner {
         return true;
       }
       return false;
+    }
+
+    /**
+     * A failed pull does not stop the drain, because that would last until the registry is back.
+     */
+    private Optional<NodeName> pullingNode(Collection<StackStatus> stacks) {
+      List<ServiceStatus> moving =
+          stacks.stream()
+              .flatMap(stack -> stack.services().values().stream())
+              .filter(
+                  service ->
+                      service.pinnedImage().isPresent()
+                          && service
+                              .placement()
+                              .filter(it -> it.nodes().contains(member.id()))
+                              .isPresent())
+              .toList();
+      return input.spec().nodes().keySet().stream()
+          .filter(node -> !input.drains(node))
+          .filter(node -> moving.stream().anyMatch(service -> isPulling(node, service)))
+          .findFirst();
+    }
+
+    private boolean isPulling(NodeName node, ServiceStatus service) {
+      return input
+              .member(node)
+              .filter(other -> other.isReady() && FailoverCheck.allows(service, other))
+              .isPresent()
+          && input
+              .status(node)
+              .flatMap(NodeStatus::standby)
+              .filter(
+                  standby ->
+                      !standby.hasImage(service)
+                          && standby.image(service).flatMap(StandbyStatus.Image::error).isEmpty())
+              .isPresent();
     }
 
     private boolean hasOtherNode(ServiceStatus.Placement placement) {

@@ -17,6 +17,7 @@ import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.manager.workload.stack.VerificationRecord;
 
 /** Reports block volumes that are detached, almost full or have failed, and fenced nodes. */
 final class BlockVolumeHealthCheck implements HealthCheck {
@@ -49,6 +50,20 @@ final class BlockVolumeHealthCheck implements HealthCheck {
                     claim,
                     ledger.volume(volume).filter(BlockLedger.Volume::created).isPresent(),
                     findings);
+              }
+            });
+    VerificationRecord.DOCUMENT
+        .read(input.documents())
+        .differences()
+        .forEach(
+            (volume, difference) -> {
+              if (ledger.volume(volume).isPresent()) {
+                findings.warning(
+                    FindingCode.BLOCK_VOLUME_COPIES_DIFFER,
+                    subject(volume),
+                    "The copies of volume \"%s\" differ %s, so a failover could change its data."
+                        .formatted(volume, difference.description()),
+                    "To choose the copy to keep, run: pcctl volume resolve " + volume);
               }
             });
     // Only advice: a volume that still does not work is reported as detached.

@@ -46,6 +46,7 @@ final class HealthChecks {
           new DatabaseHealthCheck(),
           new ServiceHealthCheck(),
           DatabaseHealthCheck::addConsequences,
+          new FailoverHealthCheck(),
           new JobHealthCheck(),
           new CertificateHealthCheck(),
           new IngressHealthCheck(),

@@ -23,6 +23,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.VerificationRecord;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /**
@@ -66,6 +67,7 @@ public record DataOperationController(ApiContext context) {
     try {
       return switch (task) {
         case OperationTask.MoveData move -> switchStack(state, operation, move);
+        case OperationTask.ResolveCopies resolution -> resolved(state, operation, resolution);
         case OperationTask.DeleteData deletion ->
             new Proposal.Accepted(
                 finish(state, operation, Operation.State.SUCCEEDED, "the data was deleted"),
@@ -75,6 +77,22 @@ public record DataOperationController(ApiContext context) {
       return new Proposal.Accepted(
           finish(state, operation, Operation.State.FAILED, String.valueOf(e.getMessage())));
     }
+  }
+
+  private Proposal resolved(
+      ClusterState state, Operation operation, OperationTask.ResolveCopies task) {
+    String message =
+        state.ledger().blockStoreBricks().stream()
+            .map(brick -> brick.node() + ":" + task.saveDirectory(brick))
+            .collect(
+                Collectors.joining(
+                    ", ", "the copies are equal again; the former shards are saved in ", ""));
+    var documents = context.cluster().documents();
+    VerificationRecord record =
+        VerificationRecord.DOCUMENT.read(documents).with(task.name(), Optional.empty());
+    return new Proposal.Accepted(
+        finish(state, operation, Operation.State.SUCCEEDED, message),
+        VerificationRecord.DOCUMENT.write(documents, record).stream().toList());
   }
 
   private Proposal switchStack(

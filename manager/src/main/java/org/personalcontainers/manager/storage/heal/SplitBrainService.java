@@ -26,6 +26,7 @@ import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SplitBrainChoice;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
@@ -46,7 +47,7 @@ public record SplitBrainService(ApiContext context) {
   /** Limits the size of one operation in the ledger. It allows about 200 files. */
   private static final int MAX_TASK_BYTES = 32 * 1024;
 
-  private static final DateTimeFormatter SAVE_NAME =
+  static final DateTimeFormatter SAVE_NAME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private record Inspection(List<Report> reports, List<Found> files, boolean complete) {}
@@ -106,6 +107,11 @@ public record SplitBrainService(ApiContext context) {
     if (request.node().isPresent() != (request.keep() == SplitBrainResolution.Keep.NODE)) {
       throw ApiException.badRequest(
           "\"node\" must be set exactly if \"keep\" is \"node\"", "see docs/reference/api.md");
+    }
+    if (volume.equals(BlockVolumeName.STORE) && request.node().isEmpty()) {
+      throw ApiException.unprocessable(
+          "the shards of an image must all come from one node, so neither their time nor their size can select a version",
+          "choose a node with --keep NODE");
     }
     List<NodeName> sources =
         reports.stream()

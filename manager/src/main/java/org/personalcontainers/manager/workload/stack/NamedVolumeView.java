@@ -60,7 +60,8 @@ public record NamedVolumeView(ApiContext context) {
                 Optional.empty(),
                 copies.configured(),
                 copies.online(),
-                NamedState.AVAILABLE));
+                NamedState.AVAILABLE,
+                Optional.empty()));
       }
     }
     volumes.sort(
@@ -84,7 +85,9 @@ public record NamedVolumeView(ApiContext context) {
     }
   }
 
-  private static List<NamedVolume> blockVolumes(PlanningInput input) {
+  private List<NamedVolume> blockVolumes(PlanningInput input) {
+    VerificationRecord verification =
+        VerificationRecord.DOCUMENT.read(context.cluster().documents());
     BlockPlacement placement = new BlockPlacement(input);
     Copies copies = Copies.of(input, BlockVolumeName.STORE_MOUNT);
     List<NamedVolume> volumes = new ArrayList<>();
@@ -114,7 +117,8 @@ public record NamedVolumeView(ApiContext context) {
               copies.online(),
               record.held() && status.isEmpty()
                   ? NamedState.UNREACHABLE
-                  : claim.map(_ -> needed).orElse(NamedState.UNUSED)));
+                  : claim.map(_ -> needed).orElse(NamedState.UNUSED),
+              verification.difference(name)));
     }
     return volumes;
   }

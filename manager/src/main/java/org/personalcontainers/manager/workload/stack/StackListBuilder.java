@@ -26,11 +26,12 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.plan.BlockPlacement;
+import org.personalcontainers.core.plan.FailoverCheck;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.StartOrder;
 import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.ManagerSelection;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
@@ -215,6 +216,7 @@ public record StackListBuilder(
         stack.services().stream()
             .map(service -> withScale(withDigest(service, file), file, scales))
             .toList();
+    FailoverCheck failover = checkFailover(stack.name(), file);
     boolean isModified = stack.state() == State.RUNNING && !scales.isEmpty();
     return new StackList.Stack(
         stack.name(),
@@ -233,42 +235,37 @@ public record StackListBuilder(
         stack.health(),
         file.longestStartPeriod().map(Duration::toSeconds),
         StackUrls.ports(file.file()),
-        survivesNodeLoss(stack.name(), file));
+        failover.failsOver(),
+        failover.obstacles());
   }
 
-  /**
-   * The result is unknown for a user's constraints, and for storage that the cluster does not
-   * manage.
-   */
-  private Optional<Boolean> survivesNodeLoss(StackName name, RenderedServices file) {
-    if (input.spec().nodes().size() < 3
-        || (input.spec().managers() instanceof ManagerSelection.Listed(var listed)
-            && listed.size() < 3)) {
-      return Optional.of(false);
-    }
-    List<Optional<Boolean>> parts = new ArrayList<>();
+  private FailoverCheck checkFailover(StackName name, RenderedServices file) {
+    FailoverCheck check = new FailoverCheck(input, name);
     for (ComposeService service : file.file().services().values()) {
-      if (file.mode(service.name()).equals("global")) {
-        continue;
-      }
-      for (var it : service.metadata().constraints()) {
-        if (!it.contains(BlockVolumeName.LABEL_PREFIX)) {
-          parts.add(Optional.of(false).filter(_ -> it.matches(" *node\\.(hostname|id) *==.*")));
-        }
-      }
       for (int i = 0; i < service.resources().mounts().size(); i++) {
-        if (!(service.resources().mounts().get(i) instanceof ServiceMount.Ephemeral)) {
-          parts.add(
-              VolumeMount.of(file.file(), name, service, i)
-                  .flatMap(
-                      mount ->
-                          new MountStorageView(input, name).describe(mount).survivesNodeLoss()));
+        if (!file.mode(service.name()).equals("global")
+            && !(service.resources().mounts().get(i) instanceof ServiceMount.Ephemeral)) {
+          VolumeMount.of(file.file(), name, service, i)
+              .ifPresentOrElse(mount -> addStorage(check, name, mount), check::addUnknownStorage);
         }
       }
     }
-    return parts.contains(Optional.of(false))
-        ? Optional.of(false)
-        : Optional.of(true).filter(_ -> !parts.contains(Optional.<Boolean>empty()));
+    return check;
+  }
+
+  private void addStorage(FailoverCheck check, StackName name, VolumeMount mount) {
+    Optional<Boolean> survives =
+        new MountStorageView(input, name).describe(mount).survivesNodeLoss();
+    if (survives.isEmpty()) {
+      check.addUnknownStorage();
+    } else if (!survives.get()) {
+      check.addLocalData(mount.service().name(), mount.mount().target());
+    } else {
+      check.addVolume(
+          MountStorageView.sharedVolume(input, mount)
+              .map(VolumeSpec::name)
+              .orElse(BlockVolumeName.STORE));
+    }
   }
 
   /**
@@ -335,7 +332,8 @@ public record StackListBuilder(
         Optional.of(gate),
         stack.startPeriodSeconds(),
         stack.ports(),
-        stack.survivesNodeLoss());
+        stack.survivesNodeLoss(),
+        stack.failoverObstacles());
   }
 
   private static String note(State state, HealthGate gate) {

@@ -17,10 +17,12 @@ import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.manager.control.planner.SwarmNodePlanner.DrainPlanner;
+import org.personalcontainers.manager.control.state.BlockVolumeFixture;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;
 
 class DrainPlannerTest {
@@ -68,6 +70,31 @@ class DrainPlannerTest {
     assertEquals(
         new Outcome(Availability.PAUSE, 0, 1),
         plan(Availability.PAUSE, service(here, true).rollout(ServiceStatus.Rollout.UPDATING)));
+  }
+
+  @Test
+  void waitsForPullsButNotForFailedOnes() {
+    assertEquals(Availability.PAUSE, planWithImages(StandbyStatus.ImageState.NOT_PULLED));
+    assertEquals(Availability.PAUSE, planWithImages(StandbyStatus.ImageState.PULLING));
+    assertEquals(Availability.DRAIN, planWithImages(StandbyStatus.ImageState.FAILED));
+    assertEquals(Availability.DRAIN, planWithImages(StandbyStatus.ImageState.PRESENT));
+  }
+
+  private Availability planWithImages(StandbyStatus.ImageState state) {
+    BlockVolumeFixture fixture = new BlockVolumeFixture();
+    fixture.changeServices(
+        service ->
+            service
+                .scheduling(new ServiceStatus.Scheduling(List.of(), 0, true))
+                .placement(Optional.of(new ServiceStatus.Placement(here, here, false, List.of()))));
+    fixture.reportStandby(new NodeName("pi1"), state, 2000, 0);
+    PlanningInput pulling = fixture.input();
+    return new DrainPlanner(
+            pulling,
+            pulling.swarm().orElseThrow(),
+            member.withAvailability(Availability.PAUSE),
+            new PlanBuilder(pulling))
+        .plan();
   }
 
   @Test

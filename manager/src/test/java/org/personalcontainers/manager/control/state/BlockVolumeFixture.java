@@ -4,11 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -19,6 +22,9 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 
 /** A cluster of pi1, pi2 and pi3 whose stack uses one block volume, which pi2 holds. */
@@ -89,6 +95,53 @@ public final class BlockVolumeFixture {
 
   public void report(NodeName node, BlockStatus blocks) {
     update(node, status -> status.toBuilder().blocks(Optional.of(blocks)).build());
+  }
+
+  /**
+   * Gives the node this state of every service's image, and lets it run the services if they use
+   * memory.
+   */
+  public void reportStandby(
+      NodeName node, StandbyStatus.ImageState state, long availableMemory, long usedMemory) {
+    SortedMap<String, StandbyStatus.Image> images = new TreeMap<>();
+    SortedMap<SwarmServiceName, Long> used = new TreeMap<>();
+    input()
+        .observedStack(stack)
+        .orElseThrow()
+        .services()
+        .forEach(
+            (name, service) -> {
+              images.put(
+                  service.pinnedImage().orElseThrow().value(),
+                  new StandbyStatus.Image(
+                      state,
+                      Optional.of("no route to host")
+                          .filter(_ -> state == StandbyStatus.ImageState.FAILED)));
+              used.put(new SwarmServiceName(stack + "_" + name), usedMemory);
+            });
+    used.values().removeIf(memory -> memory == 0);
+    update(
+        node,
+        status ->
+            status.toBuilder()
+                .standby(Optional.of(new StandbyStatus(images, availableMemory, used)))
+                .build());
+  }
+
+  /** Changes every service, as all swarm managers report it. */
+  public void changeServices(UnaryOperator<ServiceStatus.Builder> change) {
+    SortedMap<ServiceName, ServiceStatus> services =
+        new TreeMap<>(input().observedStack(stack).orElseThrow().services());
+    services.replaceAll((_, service) -> change.apply(service.toBuilder()).build());
+    for (NodeName node : input().statuses().keySet()) {
+      update(
+          node,
+          status ->
+              status.withCluster(
+                  status
+                      .cluster()
+                      .map(swarm -> swarm.withStack(stack, new StackStatus(services)))));
+    }
   }
 
   private void update(NodeName node, UnaryOperator<NodeStatus> change) {
