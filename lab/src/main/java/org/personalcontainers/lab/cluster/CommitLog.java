@@ -8,9 +8,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -27,6 +29,7 @@ public final class CommitLog implements AutoCloseable {
 
   private final ServerSocket server;
   private final Map<String, Writer> writers = new ConcurrentHashMap<>();
+  private final Map<String, Long> longestStalls = new ConcurrentHashMap<>();
   private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
   /**
@@ -50,6 +53,10 @@ public final class CommitLog implements AutoCloseable {
 
   int port() {
     return server.getLocalPort();
+  }
+
+  Duration takeLongestStall(String database) {
+    return Duration.ofNanos(Objects.requireNonNullElse(longestStalls.remove(database), 0L));
   }
 
   /** Returns the database's writers, oldest first. */
@@ -118,6 +125,10 @@ public final class CommitLog implements AutoCloseable {
     if (report.matches()) {
       long now = System.nanoTime();
       long commits = Long.parseLong(report.group(3));
+      Writer last = writers.get(report.group(2));
+      if (last != null) {
+        longestStalls.merge(last.database(), now - last.lastNanos(), Math::max);
+      }
       writers.compute(
           report.group(2),
           (id, old) ->

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.cluster.CommitLog.Writer;
 import org.personalcontainers.lab.real.Await;
@@ -19,13 +21,17 @@ import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 
 /**
- * PostgreSQL and SQLite on one block volume each. Every container also runs a writer, which reports
- * its commits to a {@link CommitLog}.
+ * PostgreSQL and SQLite on one block volume each. Every container also runs writers, which report
+ * their commits to a {@link CommitLog}.
  */
 public final class DatabaseStack implements AutoCloseable {
   public static final String POSTGRES_IMAGE = "postgres:17";
   public static final String SQLITE_IMAGE = "alpine/sqlite:3.46.1";
 
+  /** The writers that run beside a database's first one report under its name with this suffix. */
+  private static final String PARALLEL = "_parallel";
+
+  public static final int SMALL_MIB = 256;
   private static final String NAME = "databases";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -33,7 +39,8 @@ public final class DatabaseStack implements AutoCloseable {
   public enum Database {
     POSTGRES(
         "psql -qAt -v ON_ERROR_STOP=1 -U postgres",
-        "exec /entrypoint.sh postgres",
+        // A service without its own entrypoint gets this setting from the cluster.
+        "exec /entrypoint.sh postgres -c recovery_init_sync_method=syncfs",
         "create extension if not exists amcheck; select 'ok' from bt_index_check('commits_pkey', true)"
             + " where not exists (select from verify_heapam('commits'));"),
     SQLITE(
@@ -65,25 +72,71 @@ public final class DatabaseStack implements AutoCloseable {
   private final RealLab lab;
   private final LabStack stack;
   private final CommitLog log;
+  private final String host;
+  private final Load load;
+  private int volumeMib;
 
-  private DatabaseStack(RealLab lab, CommitLog log) {
+  /** How much each database writes. */
+  public enum Load {
+    /** One writer that hardly pauses. */
+    SINGLE(1, "0.05"),
+    /** One writer that pauses for half a second, as in a household's app. */
+    LIGHT(1, "0.5"),
+    /** Three writers, which keep both cores of a small lab busy. */
+    PARALLEL(3, "0.05");
+
+    private final int writers;
+    private final String pause;
+
+    Load(int writers, String pause) {
+      this.writers = writers;
+      this.pause = pause;
+    }
+  }
+
+  private DatabaseStack(RealLab lab, String host, int volumeMib, Load load) {
+    this.load = load;
     this.lab = lab;
     this.stack = new LabStack(lab, NAME);
-    this.log = log;
+    this.log = new CommitLog(host);
+    this.host = host;
+    this.volumeMib = volumeMib;
   }
 
   /** Returns when both databases commit. */
   public static DatabaseStack deploy(RealLab lab) {
+    return deploy(lab, SMALL_MIB, Load.SINGLE);
+  }
+
+  /** Gives PostgreSQL's volume this size. */
+  public static DatabaseStack deploy(RealLab lab, int volumeMib, Load load) {
     LabStack.loadImages(lab, POSTGRES_IMAGE, SQLITE_IMAGE);
     String host = lab.nodes().getFirst().address().replaceFirst("[0-9]+$", "1");
-    DatabaseStack databases = new DatabaseStack(lab, new CommitLog(host));
-    databases.stack.deploy(composeFile(host, databases.log.port()));
-    databases.awaitCommits();
+    DatabaseStack databases = new DatabaseStack(lab, host, volumeMib, load);
+    databases.stack.deploy(databases.composeFile());
+    // The image's entrypoint does not sync what it appends to the configuration files.
+    RealNode postgres = databases.node(databases.awaitCommits().getFirst());
+    postgres.outputWithin(TIMEOUT, "sync", "-f", Database.POSTGRES.volume().mountPoint().value());
     return databases;
   }
 
-  /** The volumes are small, because a heal compares the whole image. */
-  private static String composeFile(String host, int port) {
+  /** Asks for a larger volume for PostgreSQL, without waiting for it. This restarts nothing. */
+  public void enlarge(int mib) {
+    volumeMib += mib;
+    stack.deploy(composeFile(), "--no-wait");
+  }
+
+  public long volumeBytes() {
+    return (long) volumeMib << 20;
+  }
+
+  /** Returns the longest time without a commit of one writer since the last call. */
+  public Duration takeLongestStall() {
+    return log.takeLongestStall(Database.POSTGRES.toString());
+  }
+
+  private String composeFile() {
+    int port = log.port();
     return """
       services:
         postgres:
@@ -104,22 +157,30 @@ public final class DatabaseStack implements AutoCloseable {
             - |
       %s
       volumes:
-        postgres: {x-size: 256M}
+        postgres: {x-size: %5$dM, x-initial-size: %5$dM}
         sqlite: {x-size: 256M}
       """
         .formatted(
             POSTGRES_IMAGE,
             script(Database.POSTGRES, host, port),
             SQLITE_IMAGE,
-            script(Database.SQLITE, host, port));
+            script(Database.SQLITE, host, port),
+            volumeMib);
   }
 
-  private static String script(Database database, String host, int port) {
+  private String script(Database database, String host, int port) {
     try (InputStream stream = DatabaseStack.class.getResourceAsStream("commit-writer.sh")) {
       String functions =
           new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8);
-      return "%swrite %s %s %d %s &\n%s"
-          .formatted(functions, database, host, port, database.client, database.server)
+      String writers =
+          Stream.iterate("", _ -> PARALLEL)
+              .limit(load.writers)
+              .map(
+                  suffix ->
+                      "write %s%s %s %d %s &\n"
+                          .formatted(database, suffix, host, port, database.client))
+              .collect(Collectors.joining());
+      return ("pause=" + load.pause + "\n" + functions + writers + database.server)
           .replace("$", "$$")
           .indent(8)
           .stripTrailing();
@@ -215,7 +276,11 @@ public final class DatabaseStack implements AutoCloseable {
 
   public String verify(Database database) {
     RealNode node = node(awaitCommit(database));
-    List<Writer> acknowledged = log.writers(database.toString());
+    List<Writer> acknowledged =
+        Stream.concat(
+                log.writers(database.toString()).stream(),
+                log.writers(database + PARALLEL).stream())
+            .toList();
     String stored =
         query(node, database, "select writer, count(*), max(n) from commits group by writer;");
     List<String> losses = CommitLog.losses(acknowledged, stored);

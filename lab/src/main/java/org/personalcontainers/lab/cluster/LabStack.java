@@ -61,10 +61,10 @@ public record LabStack(RealLab lab, String name) {
     }
   }
 
-  public void deploy(String compose) {
+  public void deploy(String compose, String... options) {
     String file = "/root/" + name + ".yml";
     runningNodes(lab).getFirst().output("sh", "-c", "printf %s \"$1\" > " + file, "sh", compose);
-    pcctl(lab, "stack deploy " + file + " --yes");
+    pcctl(lab, ("stack deploy " + file + " --yes " + String.join(" ", options)).strip());
   }
 
   /** Returns when the stack's block volumes are detached. All nodes must be running. */

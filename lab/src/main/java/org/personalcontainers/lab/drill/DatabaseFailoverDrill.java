@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.personalcontainers.lab.cluster.BlockStoreProbe;
 import org.personalcontainers.lab.cluster.DatabaseStack;
+import org.personalcontainers.lab.cluster.LabStack;
 import org.personalcontainers.lab.real.RealNode;
 
 /**
@@ -15,8 +17,12 @@ import org.personalcontainers.lab.real.RealNode;
  *
  * @param faults empty for random faults
  * @param withoutFence makes the fence ineffective, to show that the drill then fails
+ * @param volumeGib gives PostgreSQL a volume of this size that is more than half full, adds a third
+ *     volume, and writes lightly
  */
-record DatabaseFailoverDrill(List<DatabaseFault> faults, boolean withoutFence) implements Drill {
+record DatabaseFailoverDrill(
+    List<DatabaseFault> faults, boolean withoutFence, Optional<Integer> volumeGib)
+    implements Drill {
   static final String NAME = "database-failover";
 
   private static final int ROUNDS = 3;
@@ -53,7 +59,7 @@ record DatabaseFailoverDrill(List<DatabaseFault> faults, boolean withoutFence) i
 
   @Override
   public String description() {
-    return "run PostgreSQL and SQLite through 30 random faults; no commit may be lost";
+    return "run PostgreSQL and SQLite through 39 random faults; no commit may be lost";
   }
 
   @Override
@@ -62,7 +68,13 @@ record DatabaseFailoverDrill(List<DatabaseFault> faults, boolean withoutFence) i
     if (withoutFence) {
       context.nodes().forEach(node -> node.output("sh", "-ec", DISABLE_FENCE));
     }
-    try (DatabaseStack databases = DatabaseStack.deploy(context.lab())) {
+    try (DatabaseStack databases =
+        volumeGib
+            .map(gib -> deployLarge(context, gib))
+            .orElseGet(
+                () ->
+                    DatabaseStack.deploy(
+                        context.lab(), DatabaseStack.SMALL_MIB, DatabaseStack.Load.PARALLEL))) {
       injectFaults(context, databases);
       verifyCopies(context, databases);
       databases.stack().remove();
@@ -74,6 +86,32 @@ record DatabaseFailoverDrill(List<DatabaseFault> faults, boolean withoutFence) i
       }
     }
     context.awaitHealthy(System.nanoTime(), "databases removed");
+  }
+
+  private static DatabaseStack deployLarge(DrillContext context, int gib) {
+    DatabaseStack databases =
+        DatabaseStack.deploy(context.lab(), gib << 10, DatabaseStack.Load.LIGHT);
+    new LabStack(context.lab(), "idle")
+        .deploy(
+"""
+services:
+  idle: {image: "%s", entrypoint: [sleep, infinity], stop_signal: SIGKILL, volumes: ["data:/data"]}
+volumes:
+  data:
+"""
+                .formatted(DatabaseStack.SQLITE_IMAGE));
+    // A lab that has run the drill before has the file already.
+    databases
+        .node(databases.awaitCommit(DatabaseStack.Database.POSTGRES))
+        .outputWithin(
+            TIMEOUT.multipliedBy(gib),
+            "sh",
+            "-c",
+            "[ -e $1 ] || dd if=/dev/urandom of=$1 bs=1M count=$2 conv=fsync",
+            "sh",
+            DatabaseStack.Database.POSTGRES.volume().mountPoint() + "/filler",
+            Integer.toString((gib << 10) / 2));
+    return databases;
   }
 
   /** Each fault starts with three complete copies, because two failed nodes stop any volume. */

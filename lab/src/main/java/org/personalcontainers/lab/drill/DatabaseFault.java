@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.BlockStoreProbe;
 import org.personalcontainers.lab.cluster.CommitLog.Writer;
 import org.personalcontainers.lab.cluster.DatabaseStack;
 import org.personalcontainers.lab.cluster.DatabaseStack.Database;
 import org.personalcontainers.lab.cluster.LabStack;
+import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealNode;
 
@@ -26,7 +28,13 @@ enum DatabaseFault {
   FROZEN_CLIENT,
   LEADER_CHANGE_IN_DRAIN,
   LEADER_CHANGE_IN_FAILOVER,
-  FULL_BRICK;
+  FULL_BRICK,
+  ALL_LINKS_CUT,
+  /**
+   * The volume returns to a node whose brick has missed writes, and whose client saw no failure.
+   */
+  FORMER_HOLDER,
+  POWER_CUT_IN_GROWTH;
 
   static DatabaseFault named(String name) {
     return Arrays.stream(values())
@@ -54,6 +62,8 @@ enum DatabaseFault {
     /** How long a replaced holder gets to write its old data. */
     private static final Duration STALE_WRITES = Duration.ofSeconds(15);
 
+    private static final Duration OUTAGE = Duration.ofSeconds(60);
+    private static final int GROWTH_MIB = 1024;
     private static final int MAX_DRAIN_DELAY_MILLIS = 3000;
 
     private final DrillContext context;
@@ -91,6 +101,9 @@ enum DatabaseFault {
         case LEADER_CHANGE_IN_DRAIN -> killLeaderDuringDrain();
         case LEADER_CHANGE_IN_FAILOVER -> cutPowerOfHolder(this::killLeaderAfterFence);
         case FULL_BRICK -> fillBrick();
+        case ALL_LINKS_CUT -> cutAllLinks();
+        case FORMER_HOLDER -> returnToFormerHolder();
+        case POWER_CUT_IN_GROWTH -> cutPowerDuringGrowth();
       }
     }
 
@@ -98,7 +111,77 @@ enum DatabaseFault {
       context.lab().kill(List.of(holder.name()));
       duringMove.run();
       awaitMove();
-      context.boot(holder.name());
+      bootAndHeal(holder);
+    }
+
+    private void bootAndHeal(RealNode node) {
+      long start = System.nanoTime();
+      databases.takeLongestStall();
+      context.boot(node.name());
+      new BlockStoreProbe(context.lab()).awaitHealed();
+      context.log(
+          String.format(
+              Locale.ROOT,
+              "  healed %.0f s after the power returned; PostgreSQL's longest stall was %.1f s",
+              (System.nanoTime() - start) / 1e9,
+              databases.takeLongestStall().toMillis() / 1000.0));
+    }
+
+    /** The writers can still report their commits to the host. */
+    private void cutAllLinks() {
+      List<NodeName> names = context.names();
+      for (int i = 0; i < names.size(); i++) {
+        for (NodeName other : names.subList(0, i)) {
+          context.lab().disconnect(names.get(i), other);
+        }
+      }
+      context.sleep(OUTAGE);
+      context.names().forEach(context.lab()::reconnect);
+      databases.awaitCommits();
+    }
+
+    /** The filter also keeps the other nodes from healing the brick. */
+    private void returnToFormerHolder() {
+      List<RealNode> others =
+          context.nodes().stream().filter(node -> !node.name().equals(holder.name())).toList();
+      moveTo(pick(others, random));
+      others.forEach(
+          node ->
+              PacketFilter.dropOutgoing(
+                  node, "ip daddr " + holder.address() + " tcp dport 24009-24135"));
+      context.sleep(STALE_WRITES);
+      databases.awaitCommit(database);
+      moveTo(holder);
+      context.log("  " + databases.verify(database));
+      others.forEach(PacketFilter::clear);
+    }
+
+    private void moveTo(RealNode node) {
+      Writer before = databases.awaitCommit(database);
+      LabStack.pcctl(
+          context.lab(), "volume move " + database.volume() + " --node " + node + " --yes");
+      databases.awaitMove(before);
+    }
+
+    /** A container node completes the growth when it attaches the volume again. */
+    private void cutPowerDuringGrowth() {
+      Writer postgres = databases.awaitCommit(Database.POSTGRES);
+      RealNode node = databases.node(postgres);
+      BlockStoreProbe.Copy copy =
+          new BlockStoreProbe(context.lab()).copies(Database.POSTGRES.volume()).getFirst();
+      int shards = copy.shards().size();
+      databases.enlarge(GROWTH_MIB);
+      Await.until(TIMEOUT, "the growth to begin", () -> copy.shards().size() > shards);
+      context.lab().kill(List.of(node.name()));
+      databases.awaitMove(postgres);
+      context.log("  " + databases.verify(Database.POSTGRES));
+      bootAndHeal(node);
+      databases.stack().stop();
+      databases.stack().start();
+      if (copy.sizeBytes() != databases.volumeBytes()) {
+        throw new LabException(
+            copy + " has " + copy.sizeBytes() + " bytes, and not " + databases.volumeBytes());
+      }
     }
 
     private void cutPowerOfOtherNode() {
@@ -109,15 +192,25 @@ enum DatabaseFault {
               random);
       context.log("  cutting the power of " + node);
       context.lab().kill(List.of(node.name()));
-      context.sleep(HOLD);
+      databases.takeLongestStall();
+      context.sleep(OUTAGE);
       databases.verifyUninterrupted(writers);
-      context.boot(node.name());
+      context.log("  PostgreSQL stalled for " + databases.takeLongestStall().toSeconds() + " s");
+      bootAndHeal(node);
     }
 
     private void cutPowerOfAllNodes() {
       context.lab().kill(context.names());
+      long start = System.nanoTime();
       context.boot(context.names());
-      writers.forEach(databases::awaitRestart);
+      for (Writer old : writers) {
+        context.log(
+            "  %s committed %d s after the power returned"
+                .formatted(
+                    old.database(),
+                    Duration.ofNanos(databases.awaitRestart(old).firstNanos() - start)
+                        .toSeconds()));
+      }
     }
 
     private void partition() {

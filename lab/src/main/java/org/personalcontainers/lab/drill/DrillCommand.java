@@ -116,6 +116,13 @@ public final class DrillCommand implements Callable<Integer> {
   private boolean withoutFence;
 
   @Option(
+      names = "--volume-size",
+      paramLabel = "GIB",
+      description =
+          "For the database-failover drill: use a volume of this size, and fill half of it.")
+  private Optional<Integer> volumeGib = Optional.empty();
+
+  @Option(
       names = "--minutes",
       paramLabel = "N",
       description = "For the soak drill: its duration (default: 120, or 12 with --short).")
@@ -158,7 +165,8 @@ public final class DrillCommand implements Callable<Integer> {
     Drill databases =
         new DatabaseFailoverDrill(
             faultsOf(DatabaseFailoverDrill.NAME).stream().map(DatabaseFault::named).toList(),
-            withoutFence);
+            withoutFence,
+            volumeGib);
     return Stream.of(
             DRILLS,
             LONG_DRILLS,

@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -206,7 +207,9 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
 
     private List<Action> faults() {
       List<Action> faults = new ArrayList<>();
-      for (DatabaseFault fault : DatabaseFault.values()) {
+      // Repeated growth would fill the brick disks.
+      for (DatabaseFault fault :
+          EnumSet.complementOf(EnumSet.of(DatabaseFault.POWER_CUT_IN_GROWTH))) {
         if (fault != DatabaseFault.FULL_BRICK) {
           faults.add(
               new Action(

@@ -5,7 +5,7 @@ statements() {
   id=$(cat /proc/sys/kernel/random/uuid)
   n=0
   echo "create table if not exists commits (writer text, n integer, primary key (writer, n));"
-  while sleep 0.05; do
+  while sleep "${pause:?}"; do
     n=$((n + 1))
     echo "insert into commits values ('$id', $n);" || return
     echo "select 'committed $1 $id $n';"
