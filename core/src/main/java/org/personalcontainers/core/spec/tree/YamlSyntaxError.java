@@ -58,11 +58,15 @@ record YamlSyntaxError(SourcePosition position, String message, String remedy) {
         "close all brackets and quotes, and quote values that contain special characters");
   }
 
+  static YamlSyntaxError invalidEscape(SourcePosition position) {
+    return new YamlSyntaxError(
+        position, "invalid escape sequence", "double the backslash, or use single quotes");
+  }
+
   private static YamlSyntaxError quotes(
       String problem, SourcePosition position, SourcePosition start) {
     return problem.contains("escape")
-        ? new YamlSyntaxError(
-            position, "invalid escape sequence", "double the backslash, or use single quotes")
+        ? invalidEscape(position)
         : new YamlSyntaxError(start, "unterminated quoted string", "add the closing quote");
   }
 

@@ -73,6 +73,9 @@ public final class YamlTreeReader {
     } catch (YAMLException e) {
       // The scanner reports some errors without a position.
       return recover(from, YamlSyntaxError.after(lastPosition, e));
+    } catch (NumberFormatException e) {
+      // The scanner does not check that a hexadecimal escape has digits, or that they fit an int.
+      return recover(from, YamlSyntaxError.invalidEscape(lastPosition));
     }
   }
 

@@ -1,6 +1,8 @@
 package org.personalcontainers.core.spec.yaml;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +28,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SanitizedSource;
@@ -49,6 +52,17 @@ class MalformedYamlTest {
   @Property(tries = 1000)
   void parsesOrRejectsEditedFile(@ForAll("edited") String text) {
     check(ClusterYaml.parse("cluster.yml", text), lines(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster: \"\\x", "cluster: \"\\Uffffffff\"", "cluster: \"\\U00110000\""})
+  void rejectsInvalidHexadecimalEscape(String text) {
+    ClusterSpecResult result = ClusterYaml.parse("cluster.yml", text);
+
+    check(result, 1);
+    assertEquals(
+        "invalid escape sequence",
+        assertInstanceOf(ClusterSpecResult.Invalid.class, result).problems().getFirst().message());
   }
 
   /** Measures CPU time, because wall-clock time is unreliable on a busy machine. */
