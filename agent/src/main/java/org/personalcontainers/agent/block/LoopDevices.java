@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -43,7 +42,6 @@ public final class LoopDevices implements BlockDevices {
   private static final String STATE_FILE = "/var/lib/personal-containers/agent/blocks.json";
   private static final String RECORDS = "/run/personal-containers/blocks/";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(30);
   private static final String MOUNT_OPTIONS =
       "_netdev,noatime,nosuid,nodev,errors=remount-ro,data_err=abort";
 
@@ -60,8 +58,6 @@ public final class LoopDevices implements BlockDevices {
       Before=docker.service
       """;
 
-  private static final Pattern BLOCK_COUNT = Pattern.compile("(?m)^Block count: +(\\d+)$");
-  private static final int BLOCK_BYTES = 4096;
   private static final Pattern CAPABILITIES = Pattern.compile("CapEff:\\s+(\\w+)");
   private static final int CAP_SYS_RESOURCE = 24;
 
@@ -151,7 +147,8 @@ public final class LoopDevices implements BlockDevices {
       throw new IOException("cannot read the size of " + volume.mountPoint());
     }
 
-    long size = record.sizeBytes().isPresent() ? record.sizeBytes().get() : deviceBytes(record);
+    long size =
+        record.sizeBytes().isPresent() ? record.sizeBytes().get() : device(record).sizeBytes();
     return new BlockStatus.Device(
         record.generation(), BlockStatus.State.MOUNTED, size, usedPercent(space));
   }
@@ -169,23 +166,13 @@ public final class LoopDevices implements BlockDevices {
         : Stream.of(volumes).sorted().map(LoopDevices::usedPercent).toList();
   }
 
-  private long deviceBytes(LoopRecord record) throws IOException {
-    return 512 * Long.parseLong(files.readPseudoFile(sysfs(record, "size")).strip());
-  }
-
   private boolean isWritable(BlockVolumeName volume, LoopRecord record) throws IOException {
     return storeDevice().equals(Optional.of(record.store()))
         && record.client().stream().allMatch(client(volume)::isRunning)
         && mountAt(volume.mountPoint())
             .filter(mount -> mount.source().equals(record.device()) && !mount.isReadOnly())
             .isPresent()
-        && errors(record) == record.errors();
-  }
-
-  /** On Linux 6.12 to 6.14, the mount options do not show that ext4 has stopped after an error. */
-  private long errors(LoopRecord record) throws IOException {
-    String count = record.device().replace("/dev/", "/sys/fs/ext4/") + "/errors_count";
-    return Long.parseLong(files.readPseudoFile(count).strip());
+        && fileSystem(record).errors() == record.errors();
   }
 
   @Override
@@ -248,16 +235,16 @@ public final class LoopDevices implements BlockDevices {
       }
       LoopRecord record = setUp(volume, generation, store.get(), client);
       // An image from before sharding is also safe if the device sends no requests to zero a range.
-      boolean discardIsOff = tune(record);
+      boolean discardIsOff = device(record).tune();
       if (!image.refusesToZeroRanges()
-          && (!discardIsOff || deviceBytes(record) <= BlockVolumeName.SHARD_BYTES)) {
+          && (!discardIsOff || device(record).sizeBytes() <= BlockVolumeName.SHARD_BYTES)) {
         return ImageFile.notSharding();
       }
-      rewriteShards(record, dirty, savedShards);
+      device(record).rewriteShards(dirty, savedShards);
       DaemonResult checked = prepareFileSystem(volume, record);
       if (checked instanceof DaemonResult.Done) {
         mount(volume, record);
-        recordMounted(volume, record, errors(record));
+        recordMounted(volume, record, fileSystem(record).errors());
       }
       return checked;
     } finally {
@@ -268,6 +255,14 @@ public final class LoopDevices implements BlockDevices {
         tearDown(volume, record.get(), false);
       }
     }
+  }
+
+  private LoopDevice device(LoopRecord record) {
+    return new LoopDevice(files, runner, record.device());
+  }
+
+  private Ext4FileSystem fileSystem(LoopRecord record) {
+    return new Ext4FileSystem(files, runner, record.device());
   }
 
   private ImageClient client(BlockVolumeName volume) {
@@ -294,7 +289,7 @@ public final class LoopDevices implements BlockDevices {
                 record.store(),
                 errors,
                 record.client(),
-                fileSystemBytes(record))));
+                fileSystem(record).sizeBytes())));
   }
 
   /** Synchronized, so that two volumes do not choose the same free device. */
@@ -316,76 +311,10 @@ public final class LoopDevices implements BlockDevices {
         "4096",
         record.device(),
         client(volume).image());
-    if (!files.readPseudoFile(sysfs(record, "loop/dio")).strip().equals("1")) {
+    if (!device(record).usesDirectIo()) {
       throw new IOException("the kernel does not use direct I/O for " + volume.image());
     }
     return record;
-  }
-
-  /**
-   * Limits the device's unwritten pages, so that a large copy neither takes the memory that Gluster
-   * needs to write them, nor outruns the volume's growth. Turns off discard, with which fstrim
-   * would give the image's space back to the bricks, and returns whether that worked. A container
-   * node can change none of these.
-   */
-  private boolean tune(LoopRecord record) {
-    set(record, "bdi/max_ratio", "10");
-    set(record, "bdi/strict_limit", "1");
-    return set(record, "queue/discard_max_bytes", "0");
-  }
-
-  private boolean set(LoopRecord record, String attribute, String value) {
-    return runner.run(TIMEOUT, List.of("tee", sysfs(record, attribute)), value)
-            instanceof CommandRunner.Exited(int code, _, _)
-        && code == 0;
-  }
-
-  /**
-   * Writes each shard to all bricks that are online, which also marks the others as outdated. A
-   * later heal can therefore not change what the file system has read.
-   */
-  private void rewriteShards(LoopRecord record, DirtyShards dirty, Optional<HostPath> saved)
-      throws IOException {
-    for (int shard : dirty.numbers()) {
-      writeShard(record, shard, record.device(), shard, "iflag=direct");
-    }
-    // After the first time, the shards would undo what e2fsck has changed.
-    if (saved.isPresent() && !files.exists(saved.get() + ".applied")) {
-      List<String> names = files.list(saved.get().value());
-      if (names.isEmpty()) {
-        throw new IOException("the saved shards in " + saved.get() + " are missing");
-      }
-      for (String name : names) {
-        writeShard(
-            record,
-            Integer.parseInt(name),
-            saved.get().resolve(name).value(),
-            0,
-            "iflag=fullblock");
-      }
-      files.write(saved.get() + ".applied", "");
-    }
-  }
-
-  /** A shard beyond the end remains from an interrupted growth, and has no data. */
-  private void writeShard(
-      LoopRecord record, int shard, String source, int sourceShard, String readMode)
-      throws IOException {
-    long offset = shard * BlockVolumeName.SHARD_BYTES;
-    long bytes = Math.min(BlockVolumeName.SHARD_BYTES, deviceBytes(record) - offset);
-    if (bytes > 0) {
-      run(
-          "dd",
-          "if=" + source,
-          "of=" + record.device(),
-          "bs=4M",
-          "skip=" + sourceShard * BlockVolumeName.SHARD_BYTES,
-          "seek=" + offset,
-          "count=" + bytes,
-          readMode + ",skip_bytes,count_bytes",
-          "oflag=direct,seek_bytes",
-          "conv=notrunc,fsync");
-    }
   }
 
   /**
@@ -393,34 +322,22 @@ public final class LoopDevices implements BlockDevices {
    */
   private DaemonResult prepareFileSystem(BlockVolumeName volume, LoopRecord record)
       throws IOException {
-    long size = fileSystemBytes(record).orElse(0L);
-    if (deviceBytes(record) < size) {
+    long size = fileSystem(record).sizeBytes().orElse(0L);
+    if (device(record).sizeBytes() < size) {
       // The bricks can disagree on the size after a crash during a growth. The shards are there.
       image(volume).setSize(size);
-      run("losetup", "--set-capacity", record.device());
+      device(record).updateSize();
     }
     boolean grows =
         size > 0
-            && deviceBytes(record) - size >= BlockVolumeName.SHARD_BYTES
+            && device(record).sizeBytes() - size >= BlockVolumeName.SHARD_BYTES
             && !resizesMountedVolumes();
-    DaemonResult checked = check(volume, record, grows);
+    DaemonResult checked = fileSystem(record).check(volume, grows);
     if (grows && checked instanceof DaemonResult.Done) {
-      image(volume).extend(size, deviceBytes(record));
-      commands.runChecked(CHECK_TIMEOUT, List.of("resize2fs", record.device()), "");
+      image(volume).extend(size, device(record).sizeBytes());
+      fileSystem(record).grow();
     }
     return checked;
-  }
-
-  /** Returns empty if the superblock cannot be read. */
-  private Optional<Long> fileSystemBytes(LoopRecord record) {
-    return runner.run(TIMEOUT, List.of("dumpe2fs", "-h", record.device()))
-            instanceof CommandRunner.Exited(_, String output, _)
-        ? BLOCK_COUNT
-            .matcher(output)
-            .results()
-            .findFirst()
-            .map(count -> BLOCK_BYTES * Long.parseLong(count.group(1)))
-        : Optional.empty();
   }
 
   @Override
@@ -433,24 +350,6 @@ public final class LoopDevices implements BlockDevices {
     } catch (IOException unknown) {
       return true;
     }
-  }
-
-  /** Exit codes 1 and 2 mean that e2fsck repaired something, and 4 that errors remain. */
-  private DaemonResult check(BlockVolumeName volume, LoopRecord record, boolean fully)
-      throws IOException {
-    return switch (runner.run(
-        CHECK_TIMEOUT, List.of("e2fsck", fully ? "-fp" : "-p", record.device()))) {
-      case CommandRunner.Exited(int code, _, _) when code < 4 -> new DaemonResult.Done();
-      case CommandRunner.Exited(_, String output, String errors) -> {
-        // Throws if the block store is the cause, so that the step is repeated.
-        run("dd", "if=" + record.device(), "of=/dev/null", "bs=4096", "count=1", "iflag=direct");
-        List<String> lines = (output + errors).lines().filter(line -> !line.isBlank()).toList();
-        yield new DaemonResult.Rejected(
-            "e2fsck cannot repair volume %s: %s"
-                .formatted(volume, String.join(" ", lines.subList(0, Math.min(3, lines.size())))));
-      }
-      case CommandRunner.Failed failed -> new DaemonResult.Indeterminate(failed.reason());
-    };
   }
 
   /** A device that is deleted while in use goes away with its last mount, also at shutdown. */
@@ -506,7 +405,7 @@ public final class LoopDevices implements BlockDevices {
    */
   private void tearDown(BlockVolumeName volume, LoopRecord record, boolean dockerIsDown)
       throws IOException {
-    if (isSetUp(volume, record)) {
+    if (device(record).isBackedBy(volume)) {
       for (MountTable.MountEntry mount : mounts()) {
         if (mount.source().equals(record.device())
             && (dockerIsDown || mount.point().equals(volume.mountPoint().value()))) {
@@ -516,25 +415,14 @@ public final class LoopDevices implements BlockDevices {
     }
     // This also removes the mount from containers that have a copy of the host's mounts.
     files.remove(volume.mountPoint().value());
-    if (isSetUp(volume, record)) {
+    if (device(record).isBackedBy(volume)) {
       runner.run(TIMEOUT, List.of("losetup", "--detach", record.device()));
     }
-    if (isSetUp(volume, record)) {
+    if (device(record).isBackedBy(volume)) {
       throw new IOException(record.device() + " of volume " + volume + " is still in use");
     }
     client(volume).stop();
     files.remove(RECORDS + volume);
-  }
-
-  /** The kernel can have given the device to another file since it was recorded. */
-  private boolean isSetUp(BlockVolumeName volume, LoopRecord record) throws IOException {
-    try {
-      return files
-          .readPseudoFile(sysfs(record, "loop/backing_file"))
-          .contains("/" + volume + ".img");
-    } catch (NoSuchFileException e) {
-      return false;
-    }
   }
 
   @Override
@@ -547,7 +435,8 @@ public final class LoopDevices implements BlockDevices {
             return new DaemonResult.Outdated("volume " + volume + " is not mounted on this node");
           }
           long size =
-              fileSystemBytes(record.get())
+              fileSystem(record.get())
+                  .sizeBytes()
                   .orElseThrow(() -> new IOException("cannot read the size of volume " + volume));
           if (size < sizeBytes) {
             DaemonResult extended = image(volume).extend(size, sizeBytes);
@@ -557,8 +446,8 @@ public final class LoopDevices implements BlockDevices {
             if (!resizesMountedVolumes()) {
               return attachAgain(volume, record.get());
             }
-            run("losetup", "--set-capacity", record.get().device());
-            commands.runChecked(CHECK_TIMEOUT, List.of("resize2fs", record.get().device()), "");
+            device(record.get()).updateSize();
+            fileSystem(record.get()).grow();
           }
           recordMounted(volume, record.get(), record.get().errors());
           return new DaemonResult.Done();
@@ -635,10 +524,6 @@ public final class LoopDevices implements BlockDevices {
 
   private Collection<MountTable.MountEntry> mounts() throws IOException {
     return MountTable.parse(files.readPseudoFile("/proc/1/mountinfo")).visible();
-  }
-
-  private static String sysfs(LoopRecord record, String attribute) {
-    return record.device().replace("/dev/", "/sys/block/") + "/" + attribute;
   }
 
   private String run(String... argv) throws IOException {

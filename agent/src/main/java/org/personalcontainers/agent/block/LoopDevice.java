@@ -1,0 +1,107 @@
+package org.personalcontainers.agent.block;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.agent.system.NodeFileSystem;
+import org.personalcontainers.agent.system.SystemdClient;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.status.DirtyShards;
+
+/** The kernel's block device for one image. */
+record LoopDevice(NodeFileSystem files, CommandRunner runner, String path) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  long sizeBytes() throws IOException {
+    return 512 * Long.parseLong(files.readPseudoFile(sysfs("size")).strip());
+  }
+
+  /** Makes the device as large as its image. */
+  void updateSize() throws IOException {
+    run("losetup", "--set-capacity", path);
+  }
+
+  boolean usesDirectIo() throws IOException {
+    return files.readPseudoFile(sysfs("loop/dio")).strip().equals("1");
+  }
+
+  /** The kernel can have given the device to another file since it was recorded. */
+  boolean isBackedBy(BlockVolumeName volume) throws IOException {
+    try {
+      return files.readPseudoFile(sysfs("loop/backing_file")).contains("/" + volume.imageName());
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Limits the device's unwritten pages, so that a large copy neither takes the memory that Gluster
+   * needs to write them, nor outruns the volume's growth. Turns off discard, with which fstrim
+   * would give the image's space back to the bricks, and returns whether that worked. A container
+   * node can change none of these.
+   */
+  boolean tune() {
+    set("bdi/max_ratio", "10");
+    set("bdi/strict_limit", "1");
+    return set("queue/discard_max_bytes", "0");
+  }
+
+  private boolean set(String attribute, String value) {
+    return runner.run(TIMEOUT, List.of("tee", sysfs(attribute)), value)
+            instanceof CommandRunner.Exited(int code, _, _)
+        && code == 0;
+  }
+
+  /**
+   * Writes each shard to all bricks that are online, which also marks the others as outdated. A
+   * later heal can therefore not change what the file system has read.
+   */
+  void rewriteShards(DirtyShards dirty, Optional<HostPath> saved) throws IOException {
+    for (int shard : dirty.numbers()) {
+      writeShard(shard, path, shard, "iflag=direct");
+    }
+    // After the first time, the shards would undo what e2fsck has changed.
+    if (saved.isPresent() && !files.exists(saved.get() + ".applied")) {
+      List<String> names = files.list(saved.get().value());
+      if (names.isEmpty()) {
+        throw new IOException("the saved shards in " + saved.get() + " are missing");
+      }
+      for (String name : names) {
+        writeShard(Integer.parseInt(name), saved.get().resolve(name).value(), 0, "iflag=fullblock");
+      }
+      files.write(saved.get() + ".applied", "");
+    }
+  }
+
+  /** A shard beyond the end remains from an interrupted growth, and has no data. */
+  private void writeShard(int shard, String source, int sourceShard, String readMode)
+      throws IOException {
+    long offset = shard * BlockVolumeName.SHARD_BYTES;
+    long bytes = Math.min(BlockVolumeName.SHARD_BYTES, sizeBytes() - offset);
+    if (bytes > 0) {
+      run(
+          "dd",
+          "if=" + source,
+          "of=" + path,
+          "bs=4M",
+          "skip=" + sourceShard * BlockVolumeName.SHARD_BYTES,
+          "seek=" + offset,
+          "count=" + bytes,
+          readMode + ",skip_bytes,count_bytes",
+          "oflag=direct,seek_bytes",
+          "conv=notrunc,fsync");
+    }
+  }
+
+  private String sysfs(String attribute) {
+    return path.replace("/dev/", "/sys/block/") + "/" + attribute;
+  }
+
+  private void run(String... argv) throws IOException {
+    new SystemdClient(runner).runChecked(TIMEOUT, List.of(argv), "");
+  }
+}
