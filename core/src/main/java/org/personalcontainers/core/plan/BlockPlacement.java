@@ -323,6 +323,21 @@ public final class BlockPlacement {
                             .equals(Optional.ofNullable(running.services().get(service.getKey()))));
   }
 
+  /** Returns whether a holder still reports a volume of the stack that nothing needs. */
+  public boolean isDetaching(StackName stack) {
+    return ledger.volumes().entrySet().stream()
+        .filter(
+            entry -> entry.getValue().stack().equals(stack) && !claims.containsKey(entry.getKey()))
+        .anyMatch(
+            entry ->
+                entry
+                    .getValue()
+                    .holder()
+                    .flatMap(this::status)
+                    .flatMap(status -> status.device(entry.getKey()))
+                    .isPresent());
+  }
+
   /** Returns a block volume of the service whose label no ready node has. */
   public static Optional<BlockVolumeName> awaitedVolume(
       PlanningInput input, DesiredStack.Running run, ServiceName service) {

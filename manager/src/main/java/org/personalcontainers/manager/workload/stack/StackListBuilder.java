@@ -141,7 +141,10 @@ public record StackListBuilder(
       return fromObservation(
           name, observed.get().isManaged() ? State.REMOVING : State.UNMANAGED, observed.get());
     }
-    State state = deploying.contains(name) ? State.REMOVING : State.STOPPED;
+    State state =
+        deploying.contains(name) || new BlockPlacement(input).isDetaching(name)
+            ? State.REMOVING
+            : State.STOPPED;
     Optional<StackRevision> revision = repository.find(name, desired.content());
     Map<ServiceName, String> images =
         revision
