@@ -3,6 +3,7 @@ package org.personalcontainers.lab.drill;
 import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.lab.cluster.DatabaseStack;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealNode;
@@ -31,14 +32,7 @@ final class ReplaceNodeDrill implements Drill {
     context.ensureFourthNode();
     RealNode node = context.node("pi1");
     try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2")).slowly()) {
-      context.lab().kill(List.of(DEAD));
-      writer.awaitWrites();
-      context.await(
-          TIMEOUT,
-          "a leader",
-          () -> node.run("pcctl", "node", "replace", "pi3", "--with", "pi4", "--dry-run").ok());
-      replace(context, writer, "pi3", "pi4");
-      reinstall(context, DEAD);
+      replaceDeadNode(context, writer);
 
       writer.moveTo(context.node("pi3"));
       CommandResult removal = node.run("pcctl", "node", "rm", "pi4", "--dry-run");
@@ -49,6 +43,24 @@ final class ReplaceNodeDrill implements Drill {
       replace(context, writer, "pi4", "pi3");
     }
     reinstall(context, new NodeName("pi4"));
+  }
+
+  /** The new node gets every shard of two block volumes that are being written. */
+  private static void replaceDeadNode(DrillContext context, ChecksumWriter writer) {
+    RealNode node = context.node("pi1");
+    try (DatabaseStack databases =
+        DatabaseStack.deploy(context.lab(), DatabaseStack.SMALL_MIB, DatabaseStack.Load.LIGHT)) {
+      context.lab().kill(List.of(DEAD));
+      writer.awaitWrites();
+      context.await(
+          TIMEOUT,
+          "a leader",
+          () -> node.run("pcctl", "node", "replace", "pi3", "--with", "pi4", "--dry-run").ok());
+      replace(context, writer, "pi3", "pi4");
+      reinstall(context, DEAD);
+      DatabaseFailoverDrill.verifyCopies(context, databases);
+      databases.stack().remove();
+    }
   }
 
   /**
