@@ -124,6 +124,8 @@ vm:
 block-volumes:
   - BlockVolumesOnNodesTest
   - FailoverWithoutRegistryTest
+
+block-devices:
   - RealBlockDevicesContractTest
   - VolumeMoveOnNodesTest
 

@@ -32,6 +32,7 @@ jobs:
           - lab
           - vm
           - block-volumes
+          - block-devices
           - block-volumes-vm
           - backups
           - restores

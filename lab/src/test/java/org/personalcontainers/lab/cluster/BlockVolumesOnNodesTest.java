@@ -313,8 +313,10 @@ class BlockVolumesOnNodesTest {
   void reportsChangedByteWhileTheDatabaseWritesAndRepairsItFromTheChosenCopy() {
     assertTrue(verify().ok());
     BlockStoreProbe.Copy damaged = store.copies(POSTGRES).get(1);
-    // The first KiB of an ext4 image is unused, and the journal in its shard changes all the time.
-    damaged.node().shell("printf x | dd of=" + damaged.path() + " seek=9 bs=1 conv=notrunc,fsync");
+    // Only a resize uses the third block, but other blocks of its shard change all the time.
+    damaged
+        .node()
+        .shell("printf x | dd of=" + damaged.path() + " seek=12287 bs=1 conv=notrunc,fsync");
 
     CommandResult result = verify();
 
@@ -323,21 +325,22 @@ class BlockVolumesOnNodesTest {
         new CopyDifference(new TreeSet<>(Set.of(0)), new TreeSet<>(Set.of(damaged.node().name())));
     assertEquals(Optional.of(expected), listed(POSTGRES).difference());
     awaitFinding(FindingCode.BLOCK_VOLUME_COPIES_DIFFER, POSTGRES);
-    assertEquals("x", damaged.node().shell("head -c 10 " + damaged.path() + " | tail -c 1"));
+    assertEquals("x", endOfThirdBlock(damaged.node(), damaged.path()));
 
     LabStack.pcctl(
         lab,
         "volume resolve " + POSTGRES + " --keep " + others(damaged.node()).getFirst() + " --yes");
 
     assertEquals(
-        "x",
-        damaged
-            .node()
-            .shell("head -c 10 /gluster/volumes/blocks/brick.1.split-brain/*/0 | tail -c 1"));
-    assertEquals("", damaged.node().shell("head -c 10 " + damaged.path() + " | tr -d '\\0'"));
+        "x", endOfThirdBlock(damaged.node(), "/gluster/volumes/blocks/brick.1.split-brain/*/0"));
+    assertEquals("0", endOfThirdBlock(damaged.node(), damaged.path()));
     assertEquals(Optional.empty(), listed(POSTGRES).difference());
     databases.verify();
     assertTrue(verify().ok());
+  }
+
+  private static String endOfThirdBlock(RealNode node, String file) {
+    return node.shell("head -c 12288 " + file + " | tail -c 1 | tr '\\0' 0");
   }
 
   private CommandResult verify() {
@@ -355,6 +358,7 @@ class BlockVolumesOnNodesTest {
     onlyMount(volume).output("fallocate", "--length", "80M", volume.dataDirectory() + "/large");
     awaitFinding(FindingCode.BLOCK_VOLUME_FILLING, volume);
     LabStack.pcctl(lab, "stack stop growing --yes");
+    assertEquals(List.of(), store.mountedOn(volume));
     stack.start();
 
     await("the volume to grow", () -> listed(volume).sizeBytes().equals(Optional.of(256L << 20)));

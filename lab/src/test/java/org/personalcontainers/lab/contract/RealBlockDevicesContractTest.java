@@ -231,7 +231,10 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
         node,
 """
 set -e
-device=$(findmnt -no SOURCE %s)
+device=$(findmnt -no SOURCE %1$s)
+# The kernel refuses writes to a mounted device, and removes it when its last user is gone.
+exec 3< $device
+umount %1$s
 head -c 4096 /dev/urandom | dd of=$device bs=4k seek=15000 oflag=direct iflag=fullblock
 blkdiscard --force --zeroout --offset $((15000 * 4096)) --length 4096 $device
 dd if=$device bs=4k skip=15000 count=1 iflag=direct | cmp -n 4096 - /dev/zero

@@ -38,6 +38,8 @@ class BlockVolumeOnVmTest {
   private static final BlockVolumeName VOLUME = new BlockVolumeName("files_data");
   private static final String DATA = VOLUME.dataDirectory().value();
   private static final long GIB = 1L << 30;
+  private static final long REMAINING_MIB = 160;
+  private static final long WRITTEN_MIB = 200;
 
   /** The file "stopped" is not synced, so only a clean unmount stores it. */
   private static final String WRITER =
@@ -141,24 +143,41 @@ class BlockVolumeOnVmTest {
     assertEquals(writer, vm.output("cat", DATA + "/stopped"));
   }
 
-  /** Writeback to a loop device on FUSE needs the Gluster client, which needs memory itself. */
+  /**
+   * Writeback to a loop device on FUSE needs the Gluster client, which needs memory itself. An
+   * emulated CPU sends less than 30 MiB a minute to the bricks, so a file in /run takes most of the
+   * memory first.
+   */
   @Test
   @Order(5)
   void writesMoreThanItsMemory() {
     String writer = awaitWriter();
-    long memory = Long.parseLong(vm.shell("free --bytes | awk '/^Mem/ { print $2 }'"));
+    vm.shell("mkdir /run/ballast && mount -t tmpfs -o size=100% ballast /run/ballast");
+    vm.output("fallocate", "--length", availableMib() - REMAINING_MIB + "M", "/run/ballast/file");
+    long available = availableMib();
+    long reclaimed = reclaimedPages();
 
     String write =
-        "docker exec " + writer + " dd if=/dev/zero of=/data/large bs=1M count=1100 conv=fsync";
-    vm.outputWithin(TIMEOUT.multipliedBy(3), write.split(" "));
+        "docker exec %s dd if=/dev/zero of=/data/large bs=1M count=%d conv=fsync"
+            .formatted(writer, WRITTEN_MIB);
+    vm.outputWithin(TIMEOUT, write.split(" "));
 
-    assertTrue(Long.parseLong(vm.output("stat", "--format=%s", DATA + "/large")) > memory);
+    assertTrue(available < WRITTEN_MIB, available + " MiB were available");
+    assertTrue(reclaimedPages() > reclaimed, "the kernel did not have to reclaim memory");
     assertEquals(writer, awaitWriter());
     String kernelLog = vm.output("dmesg");
     assertFalse(kernelLog.contains("Out of memory"), kernelLog);
     stack.stop();
     store.awaitHealed();
     store.verifyCopies(VOLUME);
+  }
+
+  private long availableMib() {
+    return Long.parseLong(vm.shell("awk '/^MemAvailable/ { print $2 }' /proc/meminfo")) >> 10;
+  }
+
+  private long reclaimedPages() {
+    return Long.parseLong(vm.shell("awk '/^pgsteal_file/ { print $2 }' /proc/vmstat"));
   }
 
   /** Returns the ID of the running container, once it has written to the volume. */
