@@ -41,7 +41,7 @@ record Ext4FileSystem(NodeFileSystem files, CommandRunner runner, String device)
     return switch (runner.run(CHECK_TIMEOUT, List.of("e2fsck", fully ? "-fp" : "-p", device))) {
       case CommandRunner.Exited(int code, _, _) when code < 4 -> new DaemonResult.Done();
       case CommandRunner.Exited(_, String output, String errors) -> {
-        // Throws if the block store is the cause, so that the step is repeated.
+        // This read throws if the storage is unavailable, and the attach is then retried.
         run(TIMEOUT, "dd", "if=" + device, "of=/dev/null", "bs=4096", "count=1", "iflag=direct");
         List<String> lines = (output + errors).lines().filter(line -> !line.isBlank()).toList();
         yield new DaemonResult.Rejected(

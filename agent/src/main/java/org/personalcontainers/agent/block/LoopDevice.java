@@ -29,7 +29,7 @@ record LoopDevice(NodeFileSystem files, CommandRunner runner, String path) {
     return files.readPseudoFile(sysfs("loop/dio")).strip().equals("1");
   }
 
-  /** The kernel can have given the device to another file since it was recorded. */
+  /** The kernel reuses loop devices, so this one may now belong to another file. */
   boolean isBackedBy(BlockVolumeName volume) throws IOException {
     try {
       return files.readPseudoFile(sysfs("loop/backing_file")).contains("/" + volume.imageName());
@@ -64,7 +64,7 @@ record LoopDevice(NodeFileSystem files, CommandRunner runner, String path) {
     for (int shard : dirty.numbers()) {
       writeShard(shard, path, shard, "iflag=direct");
     }
-    // After the first time, the shards would undo what e2fsck has changed.
+    // Writes the saved shards only once; a second write would undo the repairs of e2fsck.
     if (saved.isPresent() && !files.exists(saved.get() + ".applied")) {
       List<String> names = files.list(saved.get().value());
       if (names.isEmpty()) {

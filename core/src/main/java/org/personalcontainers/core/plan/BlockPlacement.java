@@ -323,7 +323,7 @@ public final class BlockPlacement {
                             .equals(Optional.ofNullable(running.services().get(service.getKey()))));
   }
 
-  /** Returns whether a holder still reports a volume of the stack that nothing needs. */
+  /** Returns whether a block volume of the stack is still attached, although it is not needed. */
   public boolean isDetaching(StackName stack) {
     return ledger.volumes().entrySet().stream()
         .filter(

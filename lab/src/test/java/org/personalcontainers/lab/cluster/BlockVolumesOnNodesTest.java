@@ -313,7 +313,7 @@ class BlockVolumesOnNodesTest {
   void reportsChangedByteWhileTheDatabaseWritesAndRepairsItFromTheChosenCopy() {
     assertTrue(verify().ok());
     BlockStoreProbe.Copy damaged = store.copies(POSTGRES).get(1);
-    // Only a resize uses the third block, but other blocks of its shard change all the time.
+    // Damages the third block, which ext4 reserves for growth. The rest of its shard is in use.
     damaged
         .node()
         .shell("printf x | dd of=" + damaged.path() + " seek=12287 bs=1 conv=notrunc,fsync");
