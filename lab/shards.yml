@@ -132,6 +132,9 @@ block-devices:
 block-volumes-vm:
   - BlockVolumeOnVmTest
 
+block-volumes-memory:
+  - BlockVolumeMemoryOnVmTest
+
 backups:
   - BackupsOnNodesTest
   - InterruptedBackupTest

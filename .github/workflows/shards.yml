@@ -34,6 +34,7 @@ jobs:
           - block-volumes
           - block-devices
           - block-volumes-vm
+          - block-volumes-memory
           - backups
           - restores
           - floating-address
