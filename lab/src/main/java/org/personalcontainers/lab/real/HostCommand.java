@@ -12,9 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** A command that runs on the host with a timeout. */
 public record HostCommand(List<String> arguments, Path input, Duration timeout) {
+  private static final int TIMEOUT_OUTPUT_LINES = 40;
   private static final Path NO_INPUT = Path.of("/dev/null");
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   private static final ExecutorService READERS = Executors.newVirtualThreadPerTaskExecutor();
@@ -63,7 +65,11 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
     Process process = start(builder().redirectInput(input.toFile()));
     CompletableFuture<String> out = readAsync(process.getInputStream());
     CompletableFuture<String> err = readAsync(process.getErrorStream());
-    await(process, timeout);
+    if (!await(process, timeout)) {
+      throw new LabException(
+          "`%s` timed out after %d s%s"
+              .formatted(commandLine(), timeout.toSeconds(), lastLines(out) + lastLines(err)));
+    }
     return new CommandResult(process.exitValue(), out.join(), err.join());
   }
 
@@ -103,13 +109,14 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
     }
   }
 
-  private void await(Process process, Duration limit) {
+  /** Returns false if the process was killed at the limit. */
+  private boolean await(Process process, Duration limit) {
     try {
-      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+      boolean ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+      if (!ended) {
         kill(process);
-        throw new LabException(
-            "`" + commandLine() + "` timed out after " + limit.toSeconds() + " s");
       }
+      return ended;
     } catch (InterruptedException e) {
       kill(process);
       Thread.currentThread().interrupt();
@@ -117,9 +124,25 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
     }
   }
 
+  /** The output is missing if a process that survived the kill still has the pipe open. */
+  private static String lastLines(CompletableFuture<String> output) {
+    List<String> lines =
+        output
+            .exceptionally(_ -> "")
+            .completeOnTimeout("", 1, TimeUnit.SECONDS)
+            .join()
+            .lines()
+            .toList();
+    return lines.stream()
+        .skip(Math.max(0, lines.size() - TIMEOUT_OUTPUT_LINES))
+        .map(line -> "\n  " + line)
+        .collect(Collectors.joining());
+  }
+
+  /** Unlike the process, its handle leaves the streams open. */
   private static void kill(Process process) {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
+    process.toHandle().destroyForcibly();
   }
 
   private static CompletableFuture<String> readAsync(InputStream stream) {
