@@ -2,6 +2,7 @@ package org.personalcontainers.lab.drill;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.json.JsonCodec;
@@ -100,6 +101,10 @@ final class DeleteVolumeDrill implements Drill {
     String canceled = startDeletion(context, other);
     expect(context, other, "operation cancel " + canceled + " --yes", 0, "Canceled");
     context.await(TIMEOUT, "the job to stop", () -> !leader.run("pgrep", "-fx", "sleep 600").ok());
+    context.await(
+        TIMEOUT,
+        "the status to show the cancellation",
+        () -> status(other).runningOperations().isEmpty());
     String id = startDeletion(context, other);
     expect(context, other, "cluster status", ANY_EXIT_CODE, "deleting the files");
     expect(context, other, "node safe " + leader.name(), 1, "operation " + id);
@@ -124,15 +129,23 @@ final class DeleteVolumeDrill implements Drill {
   private static String startDeletion(DrillContext context, RealNode node) {
     node.output(
         "systemd-run", "--collect", "--unit=volume-rm", "pcctl", "volume", "rm", "media", "--yes");
+    List<String> deleting = new ArrayList<>();
     context.await(
         TIMEOUT,
         "the files to be deleted on two nodes",
-        () ->
-            status(node).runningOperations().stream()
-                .flatMap(item -> item.progress().stream())
-                .anyMatch(progress -> progress.done() == 2 && progress.total() == 3));
+        () -> deleting.addAll(deletingOnLastNode(node)));
     node.output("systemctl", "stop", "volume-rm");
-    return status(node).runningOperations().getFirst().id().value();
+    return deleting.getFirst();
+  }
+
+  private static List<String> deletingOnLastNode(RealNode node) {
+    return status(node).runningOperations().stream()
+        .filter(
+            item ->
+                item.progress().stream()
+                    .anyMatch(progress -> progress.done() == 2 && progress.total() == 3))
+        .map(item -> item.id().value())
+        .toList();
   }
 
   private static ClusterStatus status(RealNode node) {
