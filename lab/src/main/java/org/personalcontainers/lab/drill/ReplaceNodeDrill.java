@@ -14,6 +14,11 @@ import org.personalcontainers.lab.real.RealNode;
  */
 final class ReplaceNodeDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
+
+  /** The shared volume and the block store move one after the other. */
+  private static final int VOLUMES = 2;
+
+  private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(3).multipliedBy(VOLUMES);
   private static final String MANAGER = "personal-containers-manager";
   private static final NodeName DEAD = new NodeName("pi3");
 
@@ -31,25 +36,28 @@ final class ReplaceNodeDrill implements Drill {
   public void run(DrillContext context) {
     context.ensureFourthNode();
     RealNode node = context.node("pi1");
-    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2")).slowly()) {
-      replaceDeadNode(context, writer);
-
-      writer.moveTo(context.node("pi3"));
+    ChecksumWriter earlier = replaceDeadNode(context);
+    try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi3")).slowly()) {
       CommandResult removal = node.run("pcctl", "node", "rm", "pi4", "--dry-run");
       context.check(
           !removal.ok() && removal.err().contains("pcctl node replace pi4 --with"),
           "`node rm` of a brick node did not suggest `node replace`: " + removal.err());
       makeLeader(context, context.node("pi4"));
       replace(context, writer, "pi4", "pi3");
+      context.log(earlier.verify(context.node("pi3")));
     }
     reinstall(context, new NodeName("pi4"));
   }
 
-  /** The new node gets every shard of two block volumes that are being written. */
-  private static void replaceDeadNode(DrillContext context, ChecksumWriter writer) {
+  /**
+   * The new node gets every shard of two block volumes that are being written. The writer of small
+   * files stops early, because the next replacement must copy them all.
+   */
+  private static ChecksumWriter replaceDeadNode(DrillContext context) {
     RealNode node = context.node("pi1");
     try (DatabaseStack databases =
-        DatabaseStack.deploy(context.lab(), DatabaseStack.SMALL_MIB, DatabaseStack.Load.LIGHT)) {
+            DatabaseStack.deploy(context.lab(), DatabaseStack.SMALL_MIB, DatabaseStack.Load.LIGHT);
+        ChecksumWriter writer = ChecksumWriter.start(context.node("pi2")).slowly()) {
       context.lab().kill(List.of(DEAD));
       writer.awaitWrites();
       context.await(
@@ -57,9 +65,11 @@ final class ReplaceNodeDrill implements Drill {
           "a leader",
           () -> node.run("pcctl", "node", "replace", "pi3", "--with", "pi4", "--dry-run").ok());
       replace(context, writer, "pi3", "pi4");
+      writer.stop();
       reinstall(context, DEAD);
       DatabaseFailoverDrill.verifyCopies(context, databases);
       databases.stack().remove();
+      return writer;
     }
   }
 
@@ -97,15 +107,15 @@ final class ReplaceNodeDrill implements Drill {
     RealNode node = context.node("pi1");
     long startNanos = System.nanoTime();
     CommandResult result =
-        node.runWithin(TIMEOUT, "pcctl", "node", "replace", old, "--with", next, "--yes");
+        node.runWithin(MOVE_TIMEOUT, "pcctl", "node", "replace", old, "--with", next, "--yes");
     context.log((result.out() + result.err()).strip());
     context.check(result.ok(), "`node replace` failed with exit code " + result.exitCode());
     context.log(
         "%s replaced with %s after %.1f s"
             .formatted(old, next, DrillContext.secondsSince(startNanos)));
-    // The volume's access lists are updated in the pass after the removal.
+    // The access lists are updated after the removal, for one volume at a time.
     context.await(
-        Duration.ofSeconds(30),
+        Duration.ofSeconds(30).multipliedBy(VOLUMES),
         "Gluster and cluster.yml to list " + next + " instead of " + old,
         () -> {
           String state = node.shell("gluster pool list; gluster volume info; pcctl cluster show");
