@@ -26,7 +26,7 @@ record DatabaseFailoverDrill(
   static final String NAME = "database-failover";
 
   private static final int ROUNDS = 3;
-  private static final Duration TIMEOUT = Duration.ofMinutes(8);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   /**
    * Wraps two programs on a node. The fence's rules then reject only an unused address, and no
