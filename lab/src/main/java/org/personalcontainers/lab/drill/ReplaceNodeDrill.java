@@ -15,10 +15,6 @@ import org.personalcontainers.lab.real.RealNode;
 final class ReplaceNodeDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  /** The shared volume and the block store move one after the other. */
-  private static final int VOLUMES = 2;
-
-  private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(3).multipliedBy(VOLUMES);
   private static final String MANAGER = "personal-containers-manager";
   private static final NodeName DEAD = new NodeName("pi3");
 
@@ -107,15 +103,15 @@ final class ReplaceNodeDrill implements Drill {
     RealNode node = context.node("pi1");
     long startNanos = System.nanoTime();
     CommandResult result =
-        node.runWithin(MOVE_TIMEOUT, "pcctl", "node", "replace", old, "--with", next, "--yes");
+        node.runWithin(TIMEOUT, "pcctl", "node", "replace", old, "--with", next, "--yes");
     context.log((result.out() + result.err()).strip());
     context.check(result.ok(), "`node replace` failed with exit code " + result.exitCode());
     context.log(
         "%s replaced with %s after %.1f s"
             .formatted(old, next, DrillContext.secondsSince(startNanos)));
-    // The access lists are updated after the removal, for one volume at a time.
+    // The access lists are updated after the removal, for each of the two volumes in turn.
     context.await(
-        Duration.ofSeconds(30).multipliedBy(VOLUMES),
+        Duration.ofMinutes(1),
         "Gluster and cluster.yml to list " + next + " instead of " + old,
         () -> {
           String state = node.shell("gluster pool list; gluster volume info; pcctl cluster show");
