@@ -124,7 +124,7 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
     }
   }
 
-  /** The output is missing if a process that survived the kill still has the pipe open. */
+  /** Returns the end of the output, or nothing if a child process still holds the pipe open. */
   private static String lastLines(CompletableFuture<String> output) {
     List<String> lines =
         output
@@ -139,7 +139,7 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
         .collect(Collectors.joining());
   }
 
-  /** Unlike the process, its handle leaves the streams open. */
+  /** Kills through the handle, because Process.destroyForcibly would discard unread output. */
   private static void kill(Process process) {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.toHandle().destroyForcibly();
