@@ -59,7 +59,9 @@ abstract class VmWithBlockVolume {
     Parallel.forEach(List.of(lab.node("pi1"), vm), BusyboxImage::createOn);
     CatalogueCluster.bootstrap(lab);
     ClusterHealthCheck.await(lab, TIMEOUT);
-    stack.deploy(WRITER);
+    // The first attach runs about 25 programs in turn, and each takes seconds on an emulated CPU.
+    stack.deploy(WRITER, "--no-wait");
+    awaitWriter();
   }
 
   @BeforeEach
