@@ -40,7 +40,9 @@ class BlockVolumeMemoryOnVmTest extends VmWithBlockVolume {
     assertEquals(writer, awaitWriter());
     String kernelLog = vm.output("dmesg");
     assertFalse(kernelLog.contains("Out of memory"), kernelLog);
-    stack.stop();
+    // A shutdown detaches the volume without the agent, which is often too slow to be observed.
+    vm.run("systemctl", "poweroff");
+    await("the VM to power off", () -> !vm.isRunning());
     store.awaitHealed();
     store.verifyCopies(VOLUME);
   }

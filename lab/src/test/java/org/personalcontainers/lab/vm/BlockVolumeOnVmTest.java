@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.lab.cluster.BlockStoreProbe;
+import org.personalcontainers.lab.cluster.ClusterHealthCheck;
 import org.personalcontainers.lab.cluster.LabStack;
 import org.personalcontainers.lab.cluster.MaintainedCluster;
 import org.personalcontainers.lab.real.BrickDiskState;
@@ -22,6 +24,11 @@ import org.personalcontainers.lab.real.RealNodes;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BlockVolumeOnVmTest extends VmWithBlockVolume {
   private static final long GIB = 1L << 30;
+
+  @BeforeEach
+  void awaitHealthy() {
+    ClusterHealthCheck.await(lab, TIMEOUT);
+  }
 
   @Test
   @Order(1)

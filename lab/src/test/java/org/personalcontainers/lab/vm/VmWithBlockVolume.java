@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
@@ -62,11 +61,6 @@ abstract class VmWithBlockVolume {
     // The first attach runs about 25 programs in turn, and each takes seconds on an emulated CPU.
     stack.deploy(WRITER, "--no-wait");
     awaitWriter();
-  }
-
-  @BeforeEach
-  void awaitHealthy() {
-    ClusterHealthCheck.await(lab, TIMEOUT);
   }
 
   /** Returns the ID of the running container, once it has written to the volume. */
