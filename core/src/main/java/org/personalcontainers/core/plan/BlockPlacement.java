@@ -210,13 +210,18 @@ public final class BlockPlacement {
   }
 
   private boolean canTake(NodeName node, BlockVolumeGroup group) {
+    return mayTake(node, group) && status(node).isPresent() && hasStore(node);
+  }
+
+  /**
+   * Returns whether the node can take the volumes, provided that its agent and its mount respond.
+   */
+  public boolean mayTake(NodeName node, BlockVolumeGroup group) {
     PlacementConstraints constraints = constraints(group);
     return !ledger.fenced().contains(node)
         && !isBeingReplaced(node)
         && hasAvailability(node, Availability.ACTIVE)
         && !input.drains(node)
-        && status(node).isPresent()
-        && hasStore(node)
         && input
             .member(node)
             .filter(member -> member.isReady() && constraints.allow(member))

@@ -26,6 +26,7 @@ import org.personalcontainers.lab.sim.CrashInjector.Victim;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
 import org.personalcontainers.lab.sim.Simulation.Result;
+import org.personalcontainers.lab.sim.world.SimDaemon;
 import org.personalcontainers.lab.sim.world.World;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.planner.Planner;
@@ -44,6 +45,7 @@ final class NamedVolumeOperationsTest {
   private final List<ScheduledEvent> events = new ArrayList<>();
   private final List<PlanningInput> inputs = new ArrayList<>();
   private final List<World> worlds = new ArrayList<>();
+  private long faultsEnd = START + 1;
 
   static List<List<Copy>> routes() {
     return List.of(
@@ -89,6 +91,24 @@ final class NamedVolumeOperationsTest {
 
     run();
     assertEquals(List.of(PI2), worlds.getLast().blockImages().writers(DATA));
+  }
+
+  @Test
+  void moveWaitsForTargetThatIsSlowAndFailsIfItIsLost() {
+    deploy(BLOCK, 1000);
+    at(
+        START,
+        new ScenarioEvent.OperationRequested(new OperationTask.MoveBlockVolume(STACK, DATA, PI2)));
+    at(START, new ScenarioEvent.DaemonUnresponsive(PI2, SimDaemon.HOST, 20_000));
+    faultsEnd = START + 30_000;
+
+    assertEquals(new Outcome.Converged(), run().outcome());
+    assertEquals(Optional.of(Operation.State.SUCCEEDED), state());
+    assertEquals(List.of(PI2), worlds.getLast().blockImages().writers(DATA));
+
+    at(START + 5_000, new ScenarioEvent.PermanentFailure(PI2));
+    run();
+    assertEquals(Optional.of(Operation.State.FAILED), state());
   }
 
   @Test
@@ -183,7 +203,7 @@ final class NamedVolumeOperationsTest {
     Planner planner = new Planner();
     return Simulation.run(
         1,
-        new Scenario(SpecUpdater.parseSpec(yaml), events, START + 1),
+        new Scenario(SpecUpdater.parseSpec(yaml), events, faultsEnd),
         input -> {
           inputs.clear();
           inputs.add(input);
