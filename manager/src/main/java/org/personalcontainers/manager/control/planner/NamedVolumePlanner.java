@@ -65,7 +65,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
     } else if (claim.group().volumes().stream()
         .allMatch(volume -> device(volume, task.node()).isPresent())) {
       steps.succeed("volume %s is attached on %s".formatted(task.name(), task.node()));
-    } else if (input.status(task.node()).isPresent() && input.member(task.node()).isPresent()
+    } else if (input.member(task.node()).isPresent()
         ? !placement.mayTake(task.node(), claim.group())
         : placement.isLost(task.node())) {
       steps.fail(task.node() + " can no longer take the volume");
