@@ -40,7 +40,7 @@ class BlockVolumeMemoryOnVmTest extends VmWithBlockVolume {
     assertEquals(writer, awaitWriter());
     String kernelLog = vm.output("dmesg");
     assertFalse(kernelLog.contains("Out of memory"), kernelLog);
-    // A shutdown detaches the volume without the agent, which is often too slow to be observed.
+    // A shutdown detaches the volume even if the emulated agent is too slow to answer the leader.
     vm.run("systemctl", "poweroff");
     await("the VM to power off", () -> !vm.isRunning());
     store.awaitHealed();
