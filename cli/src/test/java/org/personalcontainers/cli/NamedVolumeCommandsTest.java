@@ -46,10 +46,11 @@ import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.api.ApiFixture;
+import org.personalcontainers.manager.control.operation.OperationDriver;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;
-import org.personalcontainers.manager.storage.data.DataOperationController;
+import org.personalcontainers.manager.storage.data.DataOperationHandler;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.VolumePins;
@@ -107,7 +108,12 @@ final class NamedVolumeCommandsTest {
     cluster.setController(
         () -> {
           input().statuses().values().forEach(this::finishJobs);
-          new DataOperationController(api.context()).runPass();
+          new OperationDriver(
+                  api.context(),
+                  List.of(new DataOperationHandler(api.context())),
+                  Runnable::run,
+                  System.err::println)
+              .runPass(Duration.ZERO);
           if (state().stacks().get(SHOP) instanceof DesiredStack.Running run && !run.hasPassed()) {
             DesiredStack passed = run.withGate(run.gate().orElseThrow().passed(List.of()));
             cluster.change(

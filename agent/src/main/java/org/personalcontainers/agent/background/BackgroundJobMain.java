@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
 import org.personalcontainers.agent.mount.MountRemover;
 import org.personalcontainers.agent.mount.MountServerUpdater;
@@ -21,6 +23,7 @@ import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.gluster.host.BrickChecksumCalculator;
@@ -34,11 +37,18 @@ public final class BackgroundJobMain implements JobContext {
   /** Each report makes the agent observe the node. */
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(3);
 
+  private static final Duration ACTIVITY_INTERVAL = Duration.ofSeconds(20);
+
+  /** Shorter than systemd waits for the unit to stop. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(6);
+
   private static final int MAX_MESSAGE_LENGTH = 500;
 
   private final JobFiles files;
   private final JobId id;
   private long reportedAt = System.nanoTime() - PROGRESS_INTERVAL.toNanos();
+  private final ProcessActivity activity = new ProcessActivity();
+  private JobStatus.Running reported = new JobStatus.Running(0, 0);
   private boolean stopped;
 
   BackgroundJobMain(JobFiles files, JobId id) {
@@ -50,7 +60,9 @@ public final class BackgroundJobMain implements JobContext {
   public static void main(String[] args) throws IOException {
     BackgroundJobMain main =
         new BackgroundJobMain(new JobFiles(Path.of("/")), JobFiles.parse(args[0]).orElseThrow());
-    Runtime.getRuntime().addShutdownHook(new Thread(main::markStopped));
+    Runtime.getRuntime().addShutdownHook(new Thread(main::stop));
+    new PeriodicTask("report the activity", ACTIVITY_INTERVAL, System.err::println)
+        .repeat(ACTIVITY_INTERVAL, ACTIVITY_INTERVAL, main::reportActivity);
     int status = 1;
     try {
       main.run();
@@ -58,6 +70,7 @@ public final class BackgroundJobMain implements JobContext {
     } catch (IOException | Error e) {
       System.err.println("the job failed: " + e);
     } finally {
+
       // Skips the hook, so that a job without a result counts as failed and is not started again.
       Runtime.getRuntime().halt(status);
     }
@@ -93,16 +106,50 @@ public final class BackgroundJobMain implements JobContext {
     }
   }
 
+  /** restic removes its lock from the repository when it is asked to end. */
+  private void stop() {
+    markStopped();
+    List<ProcessHandle> programs =
+        ProcessHandle.current()
+            .descendants()
+            .filter(it -> it.info().command().orElse("").endsWith("/restic"))
+            .toList();
+    programs.forEach(ProcessHandle::destroy);
+    CompletableFuture.allOf(
+            programs.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        .join();
+  }
+
   @Override
   public synchronized void progress(long done, long total) {
-    if (!stopped && System.nanoTime() - reportedAt >= PROGRESS_INTERVAL.toNanos()) {
+    if (System.nanoTime() - reportedAt >= PROGRESS_INTERVAL.toNanos()) {
       reportedAt = System.nanoTime();
+      report(new JobStatus.Running(done, total, reported.activity()));
+    }
+  }
+
+  private void reportActivity() {
+    long measured = activity.measure();
+    synchronized (this) {
+      report(new JobStatus.Running(reported.done(), reported.total(), measured));
+    }
+  }
+
+  private synchronized void report(JobStatus.Running next) {
+    if (!stopped && !next.equals(reported)) {
+      reported = next;
       try {
-        files.writeProgress(id, done, total);
+        files.writeProgress(id, next);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
+  }
+
+  @Override
+  public void includeProcess(long pid) {
+    activity.include(pid);
   }
 
   @Override
@@ -122,7 +169,7 @@ public final class BackgroundJobMain implements JobContext {
         throws IOException, InterruptedException {
       return switch (files.input(id)) {
         case BackgroundJob.Backup(BackupJob job) ->
-            new BackupJobs(context, id, files.access(id)).run(job);
+            new BackupJobs(context, id, files.access(id)).run(job).encode();
         case BackgroundJob.UnmountVolume unmount -> {
           new MountRemover(Path.of("/"), context.runner()).remove(unmount.sources());
           yield "";

@@ -1,8 +1,7 @@
 package org.personalcontainers.agent.background;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -19,13 +18,16 @@ import java.util.stream.Stream;
 import org.personalcontainers.agent.backup.Restic;
 import org.personalcontainers.agent.backup.ResticSnapshot;
 import org.personalcontainers.agent.system.JobFiles;
+import org.personalcontainers.agent.system.SystemdJobs;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
+import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.BackupJob;
+import org.personalcontainers.core.operation.BackupResult;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.SavedPart;
@@ -37,7 +39,7 @@ import org.personalcontainers.transport.http.BoundedHttpClient;
 
 /** The jobs that write to the backup repository, and restore from it. */
 final class BackupJobs {
-  private static final JsonCodec<SavedPart> SAVED_PART = JsonCodec.stored(SavedPart.class);
+
   private static final Path MANAGER_SOCKET = Path.of("/run/personal-containers/manager.sock");
   private static final Duration MANAGER_TIMEOUT = Duration.ofMinutes(2);
   private static final int FORGET_BATCH = 500;
@@ -46,9 +48,6 @@ final class BackupJobs {
   private static final long SAMPLE_BYTES = 1L << 30;
 
   private static final int SAMPLE_FILES = 500;
-
-  /** Stays free on the node's own disk. */
-  private static final long RESERVE_BYTES = 512L << 20;
 
   private static final String PLACE_FILE =
       """
@@ -63,36 +62,47 @@ final class BackupJobs {
   private final Path scratch;
   private final Restic restic;
 
-  /** Only one of these jobs runs at a time, so any other scratch space is left from a power cut. */
+  /** Deletes the scratch space that a power cut has left, also that of this job. */
   BackupJobs(JobContext context, JobId id, RepositoryAccess access) throws IOException {
     this.context = context;
     this.id = id;
     this.host = access.host();
     this.data = new DataJobs(context);
-    context.run("sh", "-c", "rm -rf --one-file-system \"$0\"* 2>/dev/null; true", JobFiles.SCRATCH);
+    for (String name :
+        Objects.requireNonNullElse(new File(JobFiles.SCRATCH).list(), new String[0])) {
+      if (JobFiles.parse(name)
+          .filter(other -> !other.equals(id) && Files.exists(Path.of(SystemdJobs.unitFile(other))))
+          .isEmpty()) {
+        context.run(
+            "sh",
+            "-c",
+            "rm -rf --one-file-system \"$0\" 2>/dev/null; true",
+            JobFiles.SCRATCH + name);
+      }
+    }
     this.scratch = Restic.createPrivateDirectory(Path.of(JobFiles.scratch(id)));
     this.restic =
         new Restic(access, Path.of(JobFiles.secrets(id)), scratch, List.of(), Optional.empty());
   }
 
-  String run(BackupJob job) throws IOException, InterruptedException {
+  BackupResult run(BackupJob job) throws IOException, InterruptedException {
     return switch (job) {
       case BackupJob.SavePart save ->
-          new String(SAVED_PART.write(new PartSaver(context, restic, id, save).save()), UTF_8);
-      case BackupJob.SaveManifest save -> saveManifest(save).value();
+          new BackupResult.Saved(new PartSaver(context, restic, id, save).save());
+      case BackupJob.SaveManifest save -> new BackupResult.Completed(saveManifest(save));
       case BackupJob.CheckRestore(var parts, boolean isNew) -> check(parts, isNew);
       case BackupJob.RestorePart restore -> restore(restore);
-      case BackupJob.RestorePath restore -> restorePath(restore);
-      case BackupJob.TestPart(SavedPart saved, long round) -> String.valueOf(!test(saved, round));
-      case BackupJob.Forget policy -> forget(policy);
+      case BackupJob.RestorePath restore -> new BackupResult.Placed(restorePath(restore));
+      case BackupJob.TestPart(SavedPart saved, long round) ->
+          new BackupResult.Tested(!test(saved, round));
+      case BackupJob.Forget policy -> new BackupResult.Pruned(forget(policy));
     };
   }
 
   /** Succeeds only if the repository then lists the manifest and every part. */
   private BackupId saveManifest(BackupJob.SaveManifest job)
       throws IOException, InterruptedException {
-    List<SavedPart> parts =
-        job.parts().stream().map(json -> SAVED_PART.read(json.getBytes(UTF_8))).toList();
+    List<SavedPart> parts = job.savedParts();
     BackupManifest.Export export = export(job);
     Path directory = Files.createDirectories(Path.of(JobFiles.secrets(id), "manifest"));
     var manifest = new BackupManifest(job.stack(), job.revision(), job.images(), parts, export);
@@ -143,7 +153,7 @@ final class BackupJobs {
     }
   }
 
-  private String check(List<BackupJob.RestorePart> parts, boolean isNew) throws IOException {
+  private BackupResult check(List<BackupJob.RestorePart> parts, boolean isNew) throws IOException {
     requireSnapshots(parts.stream().flatMap(part -> part.saved().snapshots().stream()));
     Map<FileStore, Long> required = new HashMap<>();
     for (BackupJob.RestorePart part : parts) {
@@ -161,14 +171,17 @@ final class BackupJobs {
             location.description()
                 + " has files already; to replace them, run: pcctl backup restore");
       }
-      long existing = part.deletes() && Files.exists(path) ? data.du("-B1", path) : 0;
+      long existing =
+          !part.deletes() || !Files.exists(path)
+              ? 0
+              : location instanceof DataLocation.Block ? Files.size(path) : data.du("-B1", path);
       // The block store of a new cluster is created later, on the disks of the shared volume.
       boolean isNewStore =
           location instanceof DataLocation.Block && !data.isMounted(BlockVolumeName.STORE_MOUNT);
       Path disk =
           DataJobs.nearestExisting(isNewStore ? Path.of(VolumeSpec.DEFAULT_MOUNT.value()) : path);
       FileStore store = Files.getFileStore(disk);
-      long total = required.merge(store, Math.max(0, part.saved().bytes() - existing), Long::sum);
+      long total = required.merge(store, part.missingBytes(existing), Long::sum);
       if (total > store.getUsableSpace()) {
         throw new IOException(
             "%s needs %s more, but %s are free; nothing was changed"
@@ -178,11 +191,11 @@ final class BackupJobs {
                     ByteSizes.format(store.getUsableSpace())));
       }
     }
-    return "";
+    return new BackupResult.Done();
   }
 
   /** restic compares the content of existing files, so it also repairs an interrupted restore. */
-  private String restore(BackupJob.RestorePart job) throws IOException, InterruptedException {
+  private BackupResult restore(BackupJob.RestorePart job) throws IOException, InterruptedException {
     SavedPart saved = job.saved();
     DataLocation location = job.target().location().orElseThrow();
     if (job.deletes()) {
@@ -219,7 +232,7 @@ final class BackupJobs {
       }
     }
     data.sync(location);
-    return "";
+    return new BackupResult.Done();
   }
 
   /**
@@ -302,7 +315,7 @@ final class BackupJobs {
 
   /** Returns whether everything was restored. The cache would hide damage in the repository. */
   private boolean test(SavedPart saved, long round) throws IOException, InterruptedException {
-    long space = (Files.getFileStore(scratch).getUsableSpace() - RESERVE_BYTES) / 2;
+    long space = (Files.getFileStore(scratch).getUsableSpace() - DataUsage.RESERVE_BYTES) / 2;
     if (space <= 0) {
       throw new IOException("the node's disk is too full for a test");
     }
@@ -410,7 +423,7 @@ final class BackupJobs {
   }
 
   /** restic exits with 0 although an append-only repository has refused to delete a snapshot. */
-  private String forget(BackupJob.Forget policy) throws IOException {
+  private int forget(BackupJob.Forget policy) throws IOException {
     List<String> expired = ResticSnapshot.expired(restic.snapshots(), host, policy);
     for (int i = 0; i < expired.size(); i += FORGET_BATCH) {
       restic.text(
@@ -424,6 +437,6 @@ final class BackupJobs {
       }
       restic.text(List.of("prune"));
     }
-    return String.valueOf(expired.size());
+    return expired.size();
   }
 }

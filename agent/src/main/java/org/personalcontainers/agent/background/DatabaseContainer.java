@@ -166,6 +166,7 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id) {
       run.add("--max-allowed-packet=1G");
     }
     context.run(run.toArray(String[]::new));
+    context.includeProcess(inspect("container", name).at("/State/Pid").asLong());
     awaitReady(engine);
     Path log = Path.of(JobFiles.scratch(id), "load.log");
     Process loader =

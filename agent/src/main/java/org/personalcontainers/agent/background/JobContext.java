@@ -10,6 +10,9 @@ public interface JobContext {
   /** Reports progress in any unit. Cheap enough to call for every file. */
   void progress(long done, long total);
 
+  /** Counts the work of a container's process as the job's own. */
+  void includeProcess(long pid);
+
   CommandRunner runner();
 
   /** Runs a command without a practical time limit, and returns its output. Throws if it fails. */

@@ -6,6 +6,7 @@ import java.util.List;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
+import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -13,9 +14,6 @@ import org.personalcontainers.core.spec.BlockVolumeName;
 /** Creates and enlarges the image of a block volume, through the volume's own Gluster client. */
 record ImageFile(CommandRunner runner, String path) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-  /** Stays free on the bricks, because other volumes can share their disks. */
-  private static final long RESERVE_BYTES = 512L << 20;
 
   /**
    * Gluster creates all shards of one request at once, which must not delay the volume's writes.
@@ -103,8 +101,8 @@ record ImageFile(CommandRunner runner, String path) {
    * size. The size is therefore never taken as proof of an allocation.
    */
   DaemonResult extend(long fileSystemBytes, long bytes) throws IOException {
-    long required = bytes - size() + RESERVE_BYTES;
-    if (required > RESERVE_BYTES && freeBytes() < required) {
+    long required = DataUsage.growthBytes(size(), bytes);
+    if (required > 0 && freeBytes() < required) {
       return new DaemonResult.Rejected(
           "the bricks of volume %s have less than %s free"
               .formatted(BlockVolumeName.STORE, ByteSizes.format(required)));

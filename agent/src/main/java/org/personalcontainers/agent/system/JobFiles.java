@@ -101,8 +101,8 @@ public final class JobFiles {
     return read(PROGRESS + id, JobStatus.class);
   }
 
-  public void writeProgress(JobId id, long done, long total) throws IOException {
-    write(PROGRESS + id, JobStatus.class, new JobStatus.Running(done, total));
+  public void writeProgress(JobId id, JobStatus.Running progress) throws IOException {
+    write(PROGRESS + id, JobStatus.class, progress);
   }
 
   Optional<JobStatus> result(JobId id) throws IOException {

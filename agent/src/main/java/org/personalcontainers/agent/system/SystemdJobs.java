@@ -40,9 +40,13 @@ public final class SystemdJobs {
     return JobFiles.name(id) + ".service";
   }
 
-  /** systemd deletes the file when the unit has stopped. */
+  /** systemd deletes this file when the job's unit has stopped. */
+  public static String unitFile(JobId id) {
+    return "/run/systemd/transient/" + unit(id);
+  }
+
   private boolean isActive(JobId id) {
-    return files.exists("/run/systemd/transient/" + unit(id));
+    return files.exists(unitFile(id));
   }
 
   public List<JobReport> observe() throws IOException {
@@ -84,7 +88,7 @@ public final class SystemdJobs {
       if (access.isPresent()) {
         jobs.writeAccess(id, access.get());
       }
-      jobs.writeProgress(id, 0, 0);
+      jobs.writeProgress(id, new JobStatus.Running(0, 0));
       systemd.runChecked(TIMEOUT, command(id, access.isPresent()), "");
     } catch (IOException e) {
       if (!isActive(id)) {

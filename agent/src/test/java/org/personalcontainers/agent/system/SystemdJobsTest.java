@@ -60,7 +60,7 @@ class SystemdJobsTest {
     startUnit();
     jobs().start(ID, JOB, Optional.empty());
     assertEquals(JOB, new JobFiles(root).input(ID));
-    new JobFiles(root).writeProgress(ID, 2, 5);
+    new JobFiles(root).writeProgress(ID, new JobStatus.Running(2, 5));
     assertEquals(List.of(new JobStatus.Running(2, 5)), states());
     assertEquals(List.of("systemd-run"), commands);
   }

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.StackName;
 
 /** Services that run on a schedule. */
@@ -22,7 +22,7 @@ public record JobList(List<Job> jobs) {
   public record Job(
       StackName stack,
       ServiceName service,
-      JobSchedule schedule,
+      Schedule schedule,
       Optional<Instant> nextAt,
       List<Run> runs) {
     private static final int MAX_RUNS = 10;

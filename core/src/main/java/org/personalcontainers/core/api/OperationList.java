@@ -63,9 +63,13 @@ public record OperationList(List<Item> operations) {
       waiting = List.copyOf(waiting);
     }
 
+    public boolean needsApproval() {
+      return waiting.stream().anyMatch(wait -> wait.approval().isPresent());
+    }
+
     /** Describes what a running operation is doing. */
     public String phase() {
-      if (waiting.stream().anyMatch(wait -> wait.approval().isPresent())) {
+      if (needsApproval()) {
         return "waiting for an approval";
       }
       return progress

@@ -157,8 +157,27 @@ public sealed interface DesiredStack {
    *
    * @param content the hash of the revision to run when the stack is started
    * @param settings the hash of its settings in cluster.yml at deployment, if it had any
+   * @param partialData present from when a restore begins to write until one has succeeded
    */
-  record Stopped(ContentHash content, Optional<ContentHash> settings) implements DesiredStack {}
+  record Stopped(
+      ContentHash content, Optional<ContentHash> settings, Optional<PartialData> partialData)
+      implements DesiredStack {
+    public Stopped(ContentHash content, Optional<ContentHash> settings) {
+      this(content, settings, Optional.empty());
+    }
+  }
+
+  /**
+   * A restore that has not completed the data of a stack.
+   *
+   * @param operation its ID
+   * @param mounts the mounts to which it writes
+   */
+  record PartialData(String operation, List<String> mounts) {
+    public PartialData {
+      mounts = List.copyOf(mounts);
+    }
+  }
 
   /** An operator has removed the stack. */
   record Removed() implements DesiredStack {}

@@ -1,30 +1,28 @@
 package org.personalcontainers.core.compose;
 
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.spec.CronSchedule;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.TimeZoneName;
 
-/** When a service with {@code x-schedule} runs. The rendered file has it in two service labels. */
-public record JobSchedule(CronSchedule cron, TimeZoneName timeZone) {
+/** The two service labels in which the rendered file has the {@code x-schedule} of a service. */
+public final class JobSchedule {
   public static final String LABEL = "org.personalcontainers.schedule";
   public static final String ZONE_LABEL = LABEL + ".time-zone";
 
-  public static Optional<JobSchedule> of(ComposeService service) {
+  private JobSchedule() {}
+
+  public static Optional<Schedule> of(ComposeService service) {
     Map<String, String> labels = service.metadata().deployLabels();
     return Optional.ofNullable(labels.get(LABEL))
         .flatMap(
             cron ->
                 InvalidValueException.ifValid(
                     () ->
-                        new JobSchedule(
+                        new Schedule(
                             new CronSchedule(cron),
                             new TimeZoneName(labels.getOrDefault(ZONE_LABEL, "UTC")))));
-  }
-
-  public Optional<Instant> next(Instant after) {
-    return cron.next(after, timeZone.id());
   }
 }

@@ -89,6 +89,7 @@ public enum FindingCode {
   // Maintenance
   UPDATES_AVAILABLE(0),
   REBOOT_REQUIRED(0),
+  MAINTENANCE_WINDOW_MISSED(0),
   REPLICAS_ON_ONE_NODE(0),
 
   // Reconciliation

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.json;
 
 import java.nio.charset.StandardCharsets;
+import org.personalcontainers.core.spec.BlockVolumeName;
 
 /**
  * The size of the files in a volume or directory, as the result of a job.
@@ -10,6 +11,21 @@ import java.nio.charset.StandardCharsets;
  */
 public record DataUsage(long files, long bytes, long freeBytes) {
   private static final JsonCodec<DataUsage> CODEC = JsonCodec.of(DataUsage.class);
+
+  /** Stays free on every disk that the cluster fills. */
+  public static final long RESERVE_BYTES = 512L << 20;
+
+  private static final long GIB = 1L << 30;
+
+  /** Returns the free space that the block store needs to enlarge an image. */
+  public static long growthBytes(long from, long to) {
+    return to > from ? to - from + RESERVE_BYTES : 0;
+  }
+
+  /** Returns the size of a block volume for these files, as far as its limit allows. */
+  public long imageBytes(long limit) {
+    return BlockVolumeName.wholeShards(Math.min(limit, Math.ceilDiv(requiredBytes(), GIB) * GIB));
+  }
 
   /** Each file takes a block. The inodes and the journal of ext4 take up to a seventh. */
   public long requiredBytes() {

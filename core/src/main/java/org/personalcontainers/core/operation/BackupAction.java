@@ -62,6 +62,7 @@ public sealed interface BackupAction {
     /** The stages, in order. Only the last one changes data. */
     public enum Stage {
       CHECK,
+      /** Stops the stack, saves its files if they are kept, and enlarges its volumes. */
       KEEP,
       WRITE
     }
@@ -73,7 +74,7 @@ public sealed interface BackupAction {
           replaces,
           keeps,
           starts,
-          stage == Stage.CHECK && keeps ? Stage.KEEP : Stage.WRITE);
+          stage == Stage.CHECK && replaces ? Stage.KEEP : Stage.WRITE);
     }
   }
 

@@ -4,11 +4,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.spec.TimeZoneName;
 
-/** A background job that runs restic. It gets the credentials as the payload of its step. */
+/**
+ * A background job that runs restic. It gets the credentials as the payload of its step, and ends
+ * with a {@link BackupResult}.
+ */
 public sealed interface BackupJob {
   default String description() {
     return switch (this) {
@@ -23,7 +28,7 @@ public sealed interface BackupJob {
   }
 
   /**
-   * Stores one part. The result is a {@link SavedPart}.
+   * Stores one part.
    *
    * @param run the tag of all snapshots of this backup
    * @param live whether a container of the stack uses the files
@@ -35,7 +40,7 @@ public sealed interface BackupJob {
 
   /**
    * Stores the manifest, which makes the backup complete. It runs on a manager node, and gets the
-   * documents from that manager. The result is the {@link BackupId}.
+   * documents from that manager.
    *
    * @param images the images that run, with their digests
    * @param parts the results of the earlier jobs
@@ -48,8 +53,20 @@ public sealed interface BackupJob {
       SortedMap<ServiceName, String> images,
       List<String> parts)
       implements BackupJob {
-    public SaveManifest withParts(List<String> results) {
-      return new SaveManifest(run, stack, reason, revision, images, results);
+    public SaveManifest withParts(List<BackupResult.Saved> results) {
+      return new SaveManifest(
+          run,
+          stack,
+          reason,
+          revision,
+          images,
+          results.stream().map(BackupResult::encode).toList());
+    }
+
+    public List<SavedPart> savedParts() {
+      return parts.stream()
+          .map(result -> ((BackupResult.Saved) BackupResult.decode(result)).part())
+          .toList();
     }
   }
 
@@ -64,12 +81,23 @@ public sealed interface BackupJob {
    * Makes the target equal to the saved part.
    *
    * @param deletes whether files that are not in the backup are deleted
+   * @param imageBytes the size that the target needs if it is a block volume, and otherwise 0
    */
-  record RestorePart(SavedPart saved, BackupPart target, boolean deletes) implements BackupJob {}
+  record RestorePart(
+      SavedPart saved, BackupPart target, boolean deletes, @StoredDefault("0") long imageBytes)
+      implements BackupJob {
+    /**
+     * Returns the free space that it needs, if the target's files or its image have this size now.
+     */
+    public long missingBytes(long existing) {
+      return imageBytes > 0
+          ? DataUsage.growthBytes(existing, imageBytes)
+          : Math.max(0, saved.bytes() - existing);
+    }
+  }
 
   /**
-   * Restores a file or a directory. If it exists, the restored one gets the suffix. The result is
-   * its name.
+   * Restores a file or a directory. If it exists, the restored one gets the suffix.
    *
    * @param path relative to the part, with a leading slash; empty if the part is a file
    */
@@ -77,7 +105,7 @@ public sealed interface BackupJob {
       implements BackupJob {}
 
   /**
-   * Restores a part into scratch space. The result is "true" if only a sample was restored.
+   * Restores a part into scratch space.
    *
    * @param round selects the sample
    */

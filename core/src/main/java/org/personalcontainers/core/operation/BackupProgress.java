@@ -53,16 +53,13 @@ public record BackupProgress(
         .toList();
   }
 
-  /** Returns the results of the jobs of one type. */
-  public List<String> resultsOf(Class<? extends BackupJob> type) {
-    List<String> found = new ArrayList<>();
-    for (int i = 0; i < results.size(); i++) {
-      if (jobs.get(i).job() instanceof BackgroundJob.Backup(BackupJob job)
-          && type.isInstance(job)) {
-        found.add(results.get(i));
-      }
-    }
-    return found;
+  /** Returns the results of one type, in the order of their jobs. */
+  public <T extends BackupResult> List<T> results(Class<T> type) {
+    return results.stream()
+        .map(BackupResult::decode)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
   public BackupProgress with(JobStatus outcome) {

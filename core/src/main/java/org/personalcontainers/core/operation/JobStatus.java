@@ -1,9 +1,20 @@
 package org.personalcontainers.core.operation;
 
+import org.personalcontainers.core.spec.StoredDefault;
+
 /** The state of a background job. A job that was interrupted by a reboot has none. */
 public sealed interface JobStatus {
-  /** The total is 0 while it is unknown. */
-  record Running(long done, long total) implements JobStatus {}
+  /**
+   * The job has not ended.
+   *
+   * @param total 0 while it is unknown
+   * @param activity changes while the job's processes compute, read or write
+   */
+  record Running(long done, long total, @StoredDefault("0") long activity) implements JobStatus {
+    public Running(long done, long total) {
+      this(done, total, 0);
+    }
+  }
 
   /**
    * The result is part of every node status, so it must be small. Its format depends on the job.

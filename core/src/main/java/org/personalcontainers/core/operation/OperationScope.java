@@ -4,7 +4,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 
-/** What an operation works on. Operations whose scopes overlap never run at the same time. */
+/** What an operation works on. Operations whose scopes overlap never work at the same time. */
 public sealed interface OperationScope {
   record OfVolume(VolumeName name) implements OperationScope {}
 

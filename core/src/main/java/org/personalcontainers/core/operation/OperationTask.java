@@ -326,7 +326,7 @@ public sealed interface OperationTask {
   }
 
   /**
-   * Uses the backup repository. These operations wait in a queue, and run one at a time.
+   * Uses the backup repository. These operations wait in a queue.
    *
    * @param progress empty until it is the operation's turn
    */
@@ -335,13 +335,39 @@ public sealed interface OperationTask {
       this(action, Optional.empty());
     }
 
-    /** Returns the name of the next job. */
+    /** How urgent the operation is, in ascending order. */
+    public enum Priority {
+      ROUTINE,
+      /** An update waits for this backup. */
+      UPDATE,
+      RESTORE
+    }
+
+    public Priority priority() {
+      return switch (action) {
+        case BackupAction.Restore _, BackupAction.RestoreFile _ -> Priority.RESTORE;
+        case BackupAction.BackUp it when it.deploys().isPresent() -> Priority.UPDATE;
+        default -> Priority.ROUTINE;
+      };
+    }
+
+    public boolean hasBegun() {
+      return progress.isPresent();
+    }
+
+    /** Returns the name of the next job. It differs from those of an interrupted attempt. */
     public String jobName() {
       String stage =
           action instanceof BackupAction.Restore restore ? restore.stage().name() : "job";
       return stage.toLowerCase(Locale.ROOT)
-          + "-"
-          + progress.map(it -> it.results().size()).orElse(0);
+          + progress
+              .map(
+                  it ->
+                      "-"
+                          + it.results().size()
+                          + "-"
+                          + Long.toString(it.startedAt().toEpochMilli(), 36))
+              .orElse("");
     }
 
     /** Returns whether the operation is about to change the stack's revision. */
@@ -477,8 +503,7 @@ public sealed interface OperationTask {
    * @param version the version of Personal Containers to install; empty until the first node has
    *     found the newest one
    * @param schema the version of the stored state, which that version must support
-   * @param accepted the codes of the findings that do not stop it, which an older version may not
-   *     know
+   * @param accepted the findings that do not stop it, each as its code and its subject
    */
   record MaintainNodes(
       Work work,
@@ -561,6 +586,10 @@ public sealed interface OperationTask {
 
     public MaintainNodes at(Position next) {
       return new MaintainNodes(work, version, schema, accepted, nodes, next);
+    }
+
+    public MaintainNodes at(MaintainNodes.Phase next, Optional<String> bootId) {
+      return at(new Position(position.index, next, bootId));
     }
 
     public MaintainNodes withVersion(String found) {

@@ -31,14 +31,9 @@ public record Operations(List<Operation> all) {
     return all.stream().filter(Operation::isRunning).toList();
   }
 
-  /**
-   * Returns the running operations that maintenance waits for. A comparison of copies pauses by
-   * itself.
-   */
+  /** Returns the running operations that a drain waits for. */
   public List<Operation> blocking() {
-    return running().stream()
-        .filter(operation -> !(operation.task() instanceof OperationTask.VerifyCopies))
-        .toList();
+    return running().stream().filter(it -> OperationExclusion.delaysDrain(it.task())).toList();
   }
 
   /** Returns the tasks of one type that are running. */
@@ -80,8 +75,32 @@ public record Operations(List<Operation> all) {
   /** Returns the running operation that prevents another one from starting in the scope. */
   public Optional<Operation> conflictWith(OperationScope scope) {
     return running().stream()
-        .filter(operation -> operation.task().scope().overlaps(scope))
+        .filter(operation -> OperationExclusion.occupies(operation.task(), scope))
         .findFirst();
+  }
+
+  /** Returns the running operation that prevents this one from entering the phase of its task. */
+  public Optional<Operation> conflictWith(Operation operation) {
+    return running().stream()
+        .filter(other -> !other.id().equals(operation.id()))
+        .filter(other -> OperationExclusion.waitsFor(operation.task(), other.task()))
+        .findFirst();
+  }
+
+  /**
+   * Returns whether the operation can enter the next phase. A repair can start while a node is
+   * drained, and does not hold up the further phases of that node. The migration waits in its
+   * phase.
+   */
+  public boolean allows(Operation operation, OperationTask next) {
+    boolean begins =
+        switch (operation.task()) {
+          case OperationTask.Backup backup -> !backup.hasBegun();
+          case OperationTask.MaintainNodes task ->
+              task.phase() == OperationTask.MaintainNodes.Phase.CHECK;
+          default -> false;
+        };
+    return !begins || conflictWith(operation.withTask(next)).isEmpty();
   }
 
   /** Returns the newest operation of the same type and scope, which may be in the history. */
@@ -118,13 +137,30 @@ public record Operations(List<Operation> all) {
             false,
             Optional.empty(),
             Optional.empty()));
-    return new Operations(updated);
+    return new Operations(updated).interruptedBy(updated.getLast());
   }
 
   /** Replaces the operation that has the same ID. */
   public Operations with(Operation changed) {
     return new Operations(
-        all.stream().map(old -> old.id().equals(changed.id()) ? changed : old).toList());
+            all.stream().map(old -> old.id().equals(changed.id()) ? changed : old).toList())
+        .interruptedBy(changed);
+  }
+
+  /** Returns the backups that must give way to the queue, in the same commit as their cause. */
+  private Operations interruptedBy(Operation cause) {
+    return new Operations(
+        all.stream()
+            .map(
+                other ->
+                    cause.isRunning()
+                            && other.isRunning()
+                            && !other.id().equals(cause.id())
+                            && other.task() instanceof OperationTask.Backup backup
+                            && OperationExclusion.interrupts(cause.task(), backup)
+                        ? other.withTask(new OperationTask.Backup(backup.action()))
+                        : other)
+            .toList());
   }
 
   /** Sets the start and end times that are missing. */

@@ -81,7 +81,7 @@ public final class NodeOutageSafetyCheck {
     checkManagers(input, node, reasons);
     checkVolumes(input, node, reasons);
     input.disruptingJobs().forEach(job -> reasons.add("job " + job + " is interrupting a node"));
-    input.ledger().operations().running().stream()
+    input.ledger().operations().blocking().stream()
         .filter(operation -> !ignored.contains(operation) && uses(input, operation, node))
         .forEach(
             operation ->

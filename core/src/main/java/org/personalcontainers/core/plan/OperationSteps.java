@@ -147,7 +147,7 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
       case JobStatus.Succeeded(String result) -> {
         return Optional.of(result);
       }
-      case JobStatus.Running(long done, long total) -> progress(phase, done, total);
+      case JobStatus.Running(long done, long total, _) -> progress(phase, done, total);
       case JobStatus.Failed(String message) ->
           fail("cannot " + job.description() + " on " + node + ": " + message);
     }

@@ -27,6 +27,14 @@ public record BackupSpec(
     return new BackupSpec(repository, NIGHTLY, WEEKLY, zone, Retention.DEFAULT, true, false);
   }
 
+  public Schedule backups() {
+    return new Schedule(schedule, timeZone);
+  }
+
+  public Schedule restoreTests() {
+    return new Schedule(restoreTest, timeZone);
+  }
+
   public BackupSpec with(RepositoryUrl url, boolean prunes, boolean isPaused) {
     return new BackupSpec(url, schedule, restoreTest, timeZone, keep, prunes, isPaused);
   }

@@ -17,7 +17,7 @@ public record MaintenanceSpec(Optional<Window> window, TimeZoneName timeZone, bo
       new MaintenanceSpec(Optional.empty(), TimeZoneName.UTC, true);
 
   /** Work starts only within this time, but can end later. */
-  private static final Duration LENGTH = Duration.ofHours(3);
+  public static final Duration LENGTH = Duration.ofHours(3);
 
   /** The start of the window, such as {@code Sun 04:00}, or {@code 04:00} for every day. */
   public record Window(String value) {
@@ -48,14 +48,17 @@ public record MaintenanceSpec(Optional<Window> window, TimeZoneName timeZone, bo
     }
   }
 
+  /** Returns when the windows start. */
+  public Optional<Schedule> schedule() {
+    return window.map(it -> new Schedule(Window.schedule(it.value), timeZone));
+  }
+
   /** Returns the start of the window if it is open. */
   public Optional<Instant> openSince(Instant now) {
-    return window
-        .flatMap(it -> Window.schedule(it.value).previous(now, timeZone.id()))
-        .filter(now.minus(LENGTH)::isBefore);
+    return schedule().flatMap(it -> it.previous(now)).filter(now.minus(LENGTH)::isBefore);
   }
 
   public Optional<Instant> next(Instant now) {
-    return window.flatMap(it -> Window.schedule(it.value).next(now, timeZone.id()));
+    return schedule().flatMap(it -> it.next(now));
   }
 }

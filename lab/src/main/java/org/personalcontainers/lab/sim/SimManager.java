@@ -2,9 +2,11 @@ package org.personalcontainers.lab.sim;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.CommitResult;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.reconciler.ReconcileTiming;
 import org.personalcontainers.manager.control.reconciler.Reconciler;
@@ -105,6 +107,14 @@ final class SimManager {
   /** Returns the term in which this manager believes it is the leader. */
   Optional<Long> term() {
     return term;
+  }
+
+  Optional<ReconcilePass> lastPass() {
+    return reconciler.lastPass();
+  }
+
+  void submit(StateChangeRequest change, Consumer<CommitResult> callback) {
+    reconciler.request(change, callback);
   }
 
   Optional<Plan> lastPlan() {

@@ -43,8 +43,14 @@ final class SimStateStore implements StateStore {
   @Override
   public void commit(
       long term, ClusterState next, List<DocumentWrite> writes, Consumer<CommitResult> callback) {
-    StoreContent content = node.disk().replica().saved().orElseThrow().content();
-    SimRaft.Outcome outcome = context.store().commit(node, term, content.with(next));
+    RaftReplica.Saved saved = node.disk().replica().saved().orElseThrow();
+    Optional<StoreContent> content =
+        saved.content().with(next).with(saved.at().index() + 1, writes);
+    if (content.isEmpty()) {
+      clock.schedule(0, () -> callback.accept(new CommitResult.Rejected("a document has changed")));
+      return;
+    }
+    SimRaft.Outcome outcome = context.store().commit(node, term, content.get());
     if (outcome instanceof SimRaft.Outcome.Committed) {
       context.crashInjector().onCommit(node);
     }

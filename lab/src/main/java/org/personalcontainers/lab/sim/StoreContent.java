@@ -1,14 +1,23 @@
 package org.personalcontainers.lab.sim;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.store.DocumentSet;
+import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.StoreResult;
 
 /** The contents of the simulated Raft store. */
-record StoreContent(SortedSet<NodeName> voters, ClusterState state) {
+record StoreContent(SortedSet<NodeName> voters, ClusterState state, DocumentSet documents) {
+  StoreContent(SortedSet<NodeName> voters, ClusterState state) {
+    this(voters, state, DocumentSet.EMPTY);
+  }
+
   StoreContent {
     voters = SortedCopies.copy(voters);
   }
@@ -22,7 +31,17 @@ record StoreContent(SortedSet<NodeName> voters, ClusterState state) {
   }
 
   StoreContent with(ClusterState newer) {
-    return new StoreContent(voters, newer);
+    return new StoreContent(voters, newer, documents);
+  }
+
+  /** Returns empty if a document is at another revision. */
+  Optional<StoreContent> with(long index, List<DocumentWrite> writes) {
+    if (writes.isEmpty()) {
+      return Optional.of(this);
+    }
+    DocumentSet.Applied applied = documents.apply(index, writes);
+    return Optional.of(new StoreContent(voters, state, applied.documents()))
+        .filter(_ -> applied.result() instanceof StoreResult.Committed);
   }
 
   int quorum() {

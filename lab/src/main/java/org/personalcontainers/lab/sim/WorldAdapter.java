@@ -18,12 +18,14 @@ import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.lab.sim.world.DiskSnapshot;
 import org.personalcontainers.lab.sim.world.EffectListener;
 import org.personalcontainers.lab.sim.world.Machine;
 import org.personalcontainers.lab.sim.world.SequentialStatusCollector;
 import org.personalcontainers.lab.sim.world.SimDaemon;
 import org.personalcontainers.lab.sim.world.World;
+import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Connects a run to the simulated machines, both for the agents and for fault injection. */
 final class WorldAdapter {
@@ -68,10 +70,22 @@ final class WorldAdapter {
     return new MachineExecutor(node.name(), observer, executor, machine);
   }
 
-  private static StepPayload payload(NodeStep step) {
-    return step instanceof HostStep.InstallStorageCertificate install
-        ? StepPayload.of(new StorageCertificates(install.name(), ""))
-        : StepPayload.NONE;
+  private StepPayload payload(NodeStep step) {
+    return switch (step) {
+      case HostStep.InstallStorageCertificate install ->
+          StepPayload.of(new StorageCertificates(install.name(), ""));
+      case SwarmStep.DeployStack deploy ->
+          context
+              .store()
+              .newest()
+              .flatMap(
+                  it ->
+                      new StackRepository(it.documents().all())
+                          .payload(deploy.stack(), deploy.content()))
+              .map(StepPayload::of)
+              .orElse(StepPayload.NONE);
+      default -> StepPayload.NONE;
+    };
   }
 
   private final class MachineExecutor implements NodeExecutor {

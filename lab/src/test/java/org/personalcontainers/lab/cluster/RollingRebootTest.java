@@ -113,7 +113,7 @@ class RollingRebootTest {
             node.shell(
                 """
      cd /etc/systemd/system && mkdir -p personal-containers-manager.service.d
-     printf '[Service]\\nEnvironment=JDK_JAVA_OPTIONS=-Dpersonal-containers.maintenance-timeout=75\\n' > personal-containers-manager.service.d/test.conf
+     printf '[Service]\\nEnvironment=JDK_JAVA_OPTIONS=-Dpersonal-containers.operation-timeout=75\\n' > personal-containers-manager.service.d/test.conf
      sync -f /
      """));
     cluster.start("cluster reboot");

@@ -114,7 +114,10 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new BackupEndpoints(context).all());
     routes.addAll(
         OperationEndpoints.maintenance(
-            new MaintenanceService(context, dependencies.self(), dependencies.health())));
+            new MaintenanceService(
+                context,
+                dependencies.self(),
+                MaintenanceService.FindingSource.of(dependencies.health()))));
     VolumeReplicationService replication = new VolumeReplicationService(context);
     routes.add(
         ApiRoute.of(

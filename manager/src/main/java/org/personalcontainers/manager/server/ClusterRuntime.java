@@ -18,7 +18,7 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.cluster.join.RevocationList;
-import org.personalcontainers.manager.cluster.maintenance.MaintenanceController;
+import org.personalcontainers.manager.cluster.maintenance.MaintenanceHandler;
 import org.personalcontainers.manager.cluster.maintenance.MaintenanceScheduler;
 import org.personalcontainers.manager.cluster.maintenance.MaintenanceService;
 import org.personalcontainers.manager.cluster.membership.HttpManagerClient;
@@ -29,6 +29,8 @@ import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.agents.AgentSource;
 import org.personalcontainers.manager.control.agents.IngressClient;
 import org.personalcontainers.manager.control.agents.ReadOnlyObserver;
+import org.personalcontainers.manager.control.operation.OperationDriver;
+import org.personalcontainers.manager.control.operation.OperationHandler;
 import org.personalcontainers.manager.control.planner.Planner;
 import org.personalcontainers.manager.control.reconciler.Stopwatch;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -40,8 +42,9 @@ import org.personalcontainers.manager.monitoring.health.EmptiedBrickRecorder;
 import org.personalcontainers.manager.monitoring.health.HealthListener;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.metrics.ReconcileCounters;
-import org.personalcontainers.manager.storage.backup.BackupController;
-import org.personalcontainers.manager.storage.data.DataOperationController;
+import org.personalcontainers.manager.storage.backup.BackupHandler;
+import org.personalcontainers.manager.storage.backup.BackupScheduler;
+import org.personalcontainers.manager.storage.data.DataOperationHandler;
 import org.personalcontainers.manager.storage.heal.VerificationController;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;
@@ -80,8 +83,7 @@ final class ClusterRuntime implements AutoCloseable {
   private final EventWriter eventWriter;
   private final CertificateController certificates;
   private final PeriodicTask healthGate;
-  private final PeriodicTask dataOperations;
-  private final PeriodicTask backups;
+
   private final HealthMonitor health;
   private final AlertController alerts;
 
@@ -170,17 +172,27 @@ final class ClusterRuntime implements AutoCloseable {
             eventLog,
             observers.log());
     this.healthGate = HealthGateController.start(context, observers.log());
-    this.dataOperations = DataOperationController.start(context, observers.log());
-    this.backups = BackupController.start(context, observers.log());
+
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
-    var service = new MaintenanceService(context, identity.node(), () -> Optional.of(health));
+    var service =
+        new MaintenanceService(
+            context,
+            identity.node(),
+            MaintenanceService.FindingSource.of(() -> Optional.of(health)));
     this.maintenance = startMaintenance(service, remotes, observers);
   }
 
   private List<PeriodicTask> startMaintenance(
       MaintenanceService service, Remotes remotes, Observers observers) {
-    MaintenanceController controller = new MaintenanceController(service, store::migrate);
+    ApiContext context = service.context();
+    VerificationController verification = new VerificationController(context);
+    List<OperationHandler<?>> handlers =
+        List.of(
+            new BackupHandler(context),
+            new DataOperationHandler(context),
+            new MaintenanceHandler(service, store::migrate),
+            verification);
     Duration interval = MaintenanceScheduler.INTERVAL;
     return List.of(
         startRegistryTask(
@@ -201,7 +213,7 @@ final class ClusterRuntime implements AutoCloseable {
             VerificationController.INTERVAL,
             "verify block volumes",
             observers.log(),
-            new VerificationController(service.context())::runPass),
+            verification::runPass),
         PeriodicTask.every(
             ImagePullController.INTERVAL,
             "pull images for failover",
@@ -217,16 +229,13 @@ final class ClusterRuntime implements AutoCloseable {
             "update DNS records",
             observers.log(),
             new DynamicDnsController(service.context(), remotes.dns())::runPass),
-        new PeriodicTask("maintain the nodes", Duration.ofSeconds(2), observers.log())
-            .repeat(
-                Duration.ZERO,
-                Duration.ZERO,
-                () -> {
-                  long changes = cluster.changes();
-                  cluster.awaitChange(
-                      changes,
-                      controller.runPass() ? Duration.ofSeconds(3) : Duration.ofMinutes(10));
-                }));
+        PeriodicTask.every(
+            BackupScheduler.INTERVAL,
+            "schedule backups",
+            observers.log(),
+            new BackupScheduler(context)::runPass),
+        new OperationDriver(context, handlers, Thread::startVirtualThread, observers.log())
+            .start());
   }
 
   /** Each task has its own thread, because a registry can respond slowly. */
@@ -310,8 +319,7 @@ final class ClusterRuntime implements AutoCloseable {
     health.close();
     alerts.close();
     healthGate.close();
-    dataOperations.close();
-    backups.close();
+
     certificates.close();
     membership.close();
     registryLogins.close();

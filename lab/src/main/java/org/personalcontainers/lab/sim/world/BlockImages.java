@@ -45,7 +45,7 @@ public final class BlockImages {
     images.put(volume, image);
   }
 
-  boolean hasSpace(long bytes) {
+  public boolean hasSpace(long bytes) {
     return images.values().stream().mapToLong(image -> image.sizeBytes).sum() + bytes
         <= capacityBytes;
   }

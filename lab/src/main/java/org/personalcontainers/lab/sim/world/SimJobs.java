@@ -17,6 +17,7 @@ import org.personalcontainers.core.step.Impact;
 /** The background jobs of a machine. A job takes a few seconds, and has its effect at the end. */
 final class SimJobs {
   private static final long DURATION_MILLIS = 3_000;
+  private static final long ACTIVITY_MILLIS = 60_000;
 
   private final World world;
   private final Machine machine;
@@ -39,11 +40,15 @@ final class SimJobs {
       case BackgroundJob.DeleteBrick delete -> deleteBrick(delete);
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
       case BackgroundJob.MeasureData(var location) -> world.stackFiles().measure(machine, location);
-      case BackgroundJob.AwaitUnused _, BackgroundJob.Backup _ -> new JobStatus.Succeeded("");
+      case BackgroundJob.AwaitUnused _ -> new JobStatus.Succeeded("");
+      case BackgroundJob.Backup(var backup) -> world.repository().run(machine, backup);
       case BackgroundJob.CopyFiles copy -> world.stackFiles().copy(machine, copy.from(), copy.to());
       case BackgroundJob.DeleteFiles(var location) -> world.stackFiles().delete(machine, location);
-      case BackgroundJob.Reboot _, BackgroundJob.UpgradePackages _ ->
-          new JobStatus.Failed("the simulator has no maintenance");
+      case BackgroundJob.Reboot _ -> {
+        world.jobFaults().reboot(machine.name());
+        yield new JobStatus.Succeeded("");
+      }
+      case BackgroundJob.UpgradePackages _ -> new JobStatus.Failed("the simulator has no packages");
       case BackgroundJob.SetMountServers _ -> new JobStatus.Succeeded("");
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();
@@ -58,18 +63,37 @@ final class SimJobs {
     return Stream.concat(machine.disks().jobResults.stream(), running.values().stream()).toList();
   }
 
-  @SuppressWarnings("ReferenceEquality") // A restarted job has an equal report.
   void start(JobId id, BackgroundJob job) {
     if (reports().stream().anyMatch(report -> report.id().equals(id))) {
       return;
     }
+    if (job instanceof BackgroundJob.Backup(var backup)) {
+      world.repository().onStart(backup);
+    }
+    if (world.jobFaults().hangs(job)) {
+      report(id, job, 0);
+    } else {
+      work(id, job, 0, DURATION_MILLIS + world.jobFaults().delayMillis(job));
+    }
+  }
+
+  private JobReport report(JobId id, BackgroundJob job, long activity) {
     JobReport process =
-        new JobReport(id, new JobStatus.Running(0, 0), Impact.of(job) == Impact.DISRUPTIVE);
+        new JobReport(
+            id, new JobStatus.Running(0, 0, activity), Impact.of(job) == Impact.DISRUPTIVE);
     running.put(id, process);
+    return process;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A restarted job has an equal report.
+  private void work(JobId id, BackgroundJob job, long activity, long remaining) {
+    JobReport process = report(id, job, activity);
     machine.later(
-        DURATION_MILLIS,
+        Math.min(remaining, ACTIVITY_MILLIS),
         () -> {
-          if (running.get(id) == process) {
+          if (running.get(id) == process && remaining > ACTIVITY_MILLIS) {
+            work(id, job, activity + 1, remaining - ACTIVITY_MILLIS);
+          } else if (running.get(id) == process) {
             running.remove(id);
             JobReport result = new JobReport(id, run(job), false);
             machine.disks().jobResults =

@@ -66,7 +66,7 @@ public final class StackFiles {
     return DONE;
   }
 
-  private static boolean reaches(Machine machine, DataLocation location) {
+  static boolean reaches(Machine machine, DataLocation location) {
     return switch (location) {
       case DataLocation.Block(var volume) -> machine.blocks().canWrite(volume);
       case DataLocation.Local local -> local.node().equals(machine.name());

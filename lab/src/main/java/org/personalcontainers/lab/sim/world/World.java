@@ -22,6 +22,8 @@ public final class World {
   private final Set<Link> partitions = new HashSet<>();
   private final Set<NodeName> storageExempt = new HashSet<>();
   private final StackFiles stackFiles = new StackFiles(this);
+  private final SimRepository repository = new SimRepository(this);
+  private final JobFaults jobFaults = new JobFaults();
   private final Swarms swarms = new Swarms(this);
   private final GlusterPools pools = new GlusterPools(this);
   private final VolumeData volumeData = new VolumeData(this);
@@ -55,6 +57,14 @@ public final class World {
     machine.startImmediately();
     changed();
     return machine;
+  }
+
+  public SimRepository repository() {
+    return repository;
+  }
+
+  public JobFaults jobFaults() {
+    return jobFaults;
   }
 
   public Machine machine(NodeName name) {

@@ -21,11 +21,14 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
+import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
@@ -53,8 +56,6 @@ public final class MaintenanceScheduler {
   /** A node that has returned gets replicas only after this time, because it may fail again. */
   private static final Duration STABLE_TIME = Duration.ofMinutes(1);
 
-  private static final Duration REBALANCE_TIMEOUT = Duration.ofHours(1);
-
   /** Registries limit the number of requests, so a futile attempt is not repeated soon. */
   private static final Duration PRUNE_INTERVAL = Duration.ofHours(6);
 
@@ -64,8 +65,9 @@ public final class MaintenanceScheduler {
   private final MaintenanceService service;
   private final Map<NodeName, Instant> nextPrune = new HashMap<>();
   private List<SwarmNodeId> active = List.of();
-  private Instant nextCheck = Instant.MAX;
+  private Instant nextCheck = Instant.MIN.plus(CHECK_INTERVAL);
   private Instant nextRebalance = Instant.MAX;
+  private Optional<MaintenanceRecord.MissedWindow> blocked = Optional.empty();
 
   public MaintenanceScheduler(MaintenanceService service) {
     this.context = service.context();
@@ -96,49 +98,94 @@ public final class MaintenanceScheduler {
       nextCheck = nextRebalance;
     }
     active = current;
-    if (isMoving(input, now)) {
+    if (checkWindow(input, now) || isMoving(input)) {
       nextCheck = now;
       return;
     }
     if (input.spec().maintenanceOrDefault().prune()) {
       input.spec().nodes().values().forEach(node -> prune(input, node, now));
     }
-    MaintenanceRecord last = MaintenanceRecord.DOCUMENT.read(context.cluster().documents());
-    Optional<Instant> window =
-        input.spec().maintenanceOrDefault().openSince(now).filter(last.lastWindow()::isBefore);
-    if (window.isPresent() && !input.spec().isPaused() && service.isQuiet()) {
-      service.start(
-          REQUEST,
-          new MaintenanceStatus.Request(
-              MaintainNodes.Work.UPGRADE_OS, Optional.empty(), Optional.empty(), false));
-      save(new MaintenanceRecord(window.get(), last.updates(), last.concentrated()));
-    } else if (now.isAfter(nextRebalance)
+    if (now.isAfter(nextRebalance)
         && input.spec().nodes().keySet().stream()
             .allMatch(node -> input.member(node).isPresent())) {
       for (OperationTask task : Rebalancer.load(context).plan(false)) {
         new OperationService(context).start(REQUEST, task);
       }
       nextRebalance = Instant.MAX;
-    } else if (now.isAfter(nextCheck) && input.swarm().isPresent()) {
+    } else if ((now.isAfter(nextCheck) || Schedule.isInFuture(nextCheck.minus(CHECK_INTERVAL), now))
+        && input.swarm().isPresent()) {
       SortedMap<NodeName, PendingUpdates> updates = new TreeMap<>(service.status().updates());
       updates.values().removeIf(it -> it.packages() == 0 && !it.rebootRequired());
-      save(
-          new MaintenanceRecord(
-              last.lastWindow(), updates, Rebalancer.load(context).concentrated()));
+      save(record().withCheck(updates, Rebalancer.load(context).concentrated()));
       nextCheck = now.plus(CHECK_INTERVAL);
     }
   }
 
-  private boolean isMoving(PlanningInput input, Instant now) throws InterruptedException {
-    for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.Rebalance) {
-        if (operation.startedAt().orElse(now).plus(REBALANCE_TIMEOUT).isBefore(now)) {
-          new OperationService(context).cancel(REQUEST, operation.id());
-        }
-        return true;
-      }
+  /** Returns whether it has started the updates. A window that closes without them is recorded. */
+  private boolean checkWindow(PlanningInput input, Instant now) throws InterruptedException {
+    Optional<Schedule> schedule =
+        input.spec().maintenanceOrDefault().schedule().filter(_ -> !input.spec().isPaused());
+    MaintenanceRecord last = record();
+    if (!schedule.equals(last.schedule())) {
+      // A new window can be open already.
+      save(last.withWindow(schedule, now.minus(MaintenanceSpec.LENGTH), Optional.empty()));
+      return false;
     }
-    return input.ledger().operations().conflictWith(new OperationScope.OfEachNode()).isPresent();
+    if (schedule.isEmpty()) {
+      return false;
+    }
+    Schedule.Check check = schedule.get().check(last.lastWindow(), now);
+    Optional<MaintenanceRecord.MissedWindow> missed =
+        last.missed().filter(it -> !wasUpdatedSince(it.start()));
+    boolean starts =
+        check.due().isPresent()
+            && check.due().equals(input.spec().maintenanceOrDefault().openSince(now));
+    if (starts) {
+      blocked =
+          service
+              .obstacle()
+              .map(reason -> new MaintenanceRecord.MissedWindow(check.due().get(), reason));
+      if (blocked.isPresent()) {
+        return false;
+      }
+      service.start(
+          REQUEST,
+          new MaintenanceStatus.Request(
+              MaintainNodes.Work.UPGRADE_OS, Optional.empty(), Optional.empty(), false));
+      missed = Optional.empty();
+    } else if (check.due().isPresent()) {
+      Instant start = check.due().get();
+      missed =
+          blocked
+              .filter(it -> it.start().equals(start))
+              .or(
+                  () ->
+                      Optional.of(
+                          new MaintenanceRecord.MissedWindow(
+                              start, "the cluster was not ready, or was not running")));
+    }
+    save(last.withWindow(schedule, check.handled(), missed));
+    return starts;
+  }
+
+  private boolean wasUpdatedSince(Instant time) {
+    return context.state().ledger().operations().all().stream()
+        .anyMatch(
+            it ->
+                it.task() instanceof MaintainNodes task
+                    && task.work().upgradesOs()
+                    && it.state() == Operation.State.SUCCEEDED
+                    && it.finishedAt().filter(time::isBefore).isPresent());
+  }
+
+  private static boolean isMoving(PlanningInput input) {
+    Operations operations = input.ledger().operations();
+    return operations.conflictWith(new OperationScope.OfTasks()).isPresent()
+        || operations.conflictWith(new OperationScope.OfEachNode()).isPresent();
+  }
+
+  private MaintenanceRecord record() {
+    return MaintenanceRecord.DOCUMENT.read(context.cluster().documents());
   }
 
   private void save(MaintenanceRecord next) {

@@ -16,6 +16,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
@@ -37,17 +38,32 @@ import org.personalcontainers.manager.store.history.NodeYamlEditor;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Starts maintenance operations on the leader. */
-public record MaintenanceService(
-    ApiContext context, NodeName self, Supplier<Optional<HealthMonitor>> health) {
+public record MaintenanceService(ApiContext context, NodeName self, FindingSource health) {
   /**
    * An unfinished upgrade causes these, and another upgrade resolves them. A drain can fail a job.
    */
   private static final List<FindingCode> IGNORED =
-      List.of(
-          FindingCode.MIXED_VERSIONS,
-          FindingCode.OPERATION_FAILED,
-          FindingCode.JOB_FAILED,
-          FindingCode.FAILOVER_NOT_READY);
+      List.of(FindingCode.MIXED_VERSIONS, FindingCode.OPERATION_FAILED, FindingCode.JOB_FAILED);
+
+  /** Maintenance can make neither of these worse. */
+  private static final List<FindingCode> HARMLESS =
+      List.of(FindingCode.FAILOVER_NOT_READY, FindingCode.MAINTENANCE_WINDOW_MISSED);
+
+  /** Checks the health of the cluster. */
+  @FunctionalInterface
+  public interface FindingSource {
+    List<Finding> findings() throws InterruptedException;
+
+    static FindingSource of(Supplier<Optional<HealthMonitor>> health) {
+      return () -> {
+        HealthMonitor monitor =
+            health
+                .get()
+                .orElseThrow(() -> ApiException.noLeader("the manager is starting", "try again"));
+        return monitor.report(monitor.snapshot()).findings();
+      };
+    }
+  }
 
   public MaintenanceStatus status() {
     MaintenanceSpec settings = context.state().spec().maintenanceOrDefault();
@@ -81,26 +97,35 @@ public record MaintenanceService(
             EventSubject.CLUSTER);
   }
 
+  private Stream<Finding> warnings() throws InterruptedException {
+    return health.findings().stream()
+        .filter(it -> it.severity() != Severity.INFO && !HARMLESS.contains(it.code()));
+  }
+
   /** Returns the findings that prevent maintenance. */
   List<Finding> problems() throws InterruptedException {
-    HealthMonitor monitor =
-        health
-            .get()
-            .orElseThrow(() -> ApiException.noLeader("the manager is starting", "try again"));
-    return monitor.report(monitor.snapshot()).findings().stream()
-        .filter(it -> it.severity() != Severity.INFO && !IGNORED.contains(it.code()))
-        .toList();
+    return warnings().filter(it -> !IGNORED.contains(it.code())).toList();
+  }
+
+  /** Accepting a finding does not accept the same problem of another stack or node. */
+  static String acceptance(Finding finding) {
+    return finding.code() + " " + finding.subject();
   }
 
   /**
-   * Returns whether unattended work can start: no operation runs, and the last health check was
-   * good.
+   * Returns why unattended work cannot start: an operation is running, or the cluster is not
+   * healthy.
    */
-  public boolean isQuiet() {
+  Optional<String> obstacle() throws InterruptedException {
     Operations operations = context.state().ledger().operations();
+    if (!operations.blocking().isEmpty()) {
+      Operation first = operations.blocking().getFirst();
+      return Optional.of(
+          "operation %s (%s) was running".formatted(first.id(), first.task().description()));
+    }
     // The next window repeats an operation that failed before it touched a node, such as without
     // internet.
-    List<EventSubject> harmless =
+    List<EventSubject> repeated =
         operations.unfinished().stream()
             .filter(
                 it ->
@@ -108,19 +133,19 @@ public record MaintenanceService(
                         && task.phase().compareTo(MaintainNodes.Phase.DRAIN) < 0)
             .map(it -> EventSubject.Kind.OPERATION.named(it.id()))
             .toList();
-    return operations.blocking().isEmpty()
-        && health
-            .get()
-            .flatMap(HealthMonitor::latest)
-            .filter(
-                report ->
-                    report.findings().stream()
-                        .allMatch(
-                            it ->
-                                it.severity() == Severity.INFO
-                                    || it.code() == FindingCode.FAILOVER_NOT_READY
-                                    || harmless.contains(it.subject())))
-            .isPresent();
+    return warnings()
+        .filter(it -> !repeated.contains(it.subject()))
+        .findFirst()
+        .map(it -> "the cluster reported %s for %s".formatted(it.code(), it.subject()));
+  }
+
+  public boolean isQuiet() {
+    try {
+      return obstacle().isEmpty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   public MaintenanceStatus.Started start(RequestContext request, MaintenanceStatus.Request options)
@@ -148,7 +173,7 @@ public record MaintenanceService(
             options.work(),
             options.version(),
             StateSchema.StoredVersion.of(context.cluster().documents()).version(),
-            problems.stream().map(it -> it.code().name()).distinct().toList(),
+            problems.stream().map(MaintenanceService::acceptance).distinct().toList(),
             nodes,
             MaintainNodes.Position.startOf(0));
     List<String> warnings =

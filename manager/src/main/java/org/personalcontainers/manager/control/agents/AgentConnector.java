@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ExpectedPeer;
+import org.personalcontainers.transport.http.StreamedResponse;
 import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
 
@@ -49,6 +50,14 @@ public interface AgentConnector {
 
   default <R> R send(NodeSpec node, ApiCall<?, R> call) throws IOException {
     return send(node, call, TIMEOUT);
+  }
+
+  /** Reads a response of limited size from an endpoint that streams it. */
+  default byte[] download(NodeSpec node, ApiCall<?, byte[]> call, int maxBytes) throws IOException {
+    try (BoundedHttpClient agent = connect(node);
+        StreamedResponse file = agent.stream(call, TIMEOUT)) {
+      return file.readAll(maxBytes, TIMEOUT).orThrow().body();
+    }
   }
 
   /** Returns empty if the request fails. */

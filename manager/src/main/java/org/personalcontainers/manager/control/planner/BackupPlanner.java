@@ -1,21 +1,21 @@
 package org.personalcontainers.manager.control.planner;
 
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
-import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupProgress;
+import org.personalcontainers.core.operation.BackupResult;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobId;
+import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -29,13 +29,12 @@ import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.WriteLedger;
 
-/** Runs the jobs of backup operations, and records their results. A controller chooses the jobs. */
+/** Runs the jobs of backup operations, and records their results. A handler chooses the jobs. */
 record BackupPlanner(
     PlanningInput input,
     OperationSteps steps,
     NamedVolumePlanner volumes,
     OperationTask.Backup task) {
-  private static final long GIB = 1L << 30;
 
   static void plan(PlanningInput input, PlanBuilder builder) {
     for (Operation operation : input.ledger().operations().running()) {
@@ -59,6 +58,7 @@ record BackupPlanner(
     Optional<StackName> running =
         task.stoppedStack().filter(stack -> volumes.exists(stack).orElse(true));
     if (task.progress().isEmpty()) {
+      removeJobs((_, _) -> true);
       steps.progress("waiting for its turn", 0, 0);
     } else if (running.isPresent()) {
       steps.progress("stopping stack " + running.get(), 0, 0);
@@ -73,14 +73,7 @@ record BackupPlanner(
   private void run(BackupProgress.Assignment next) {
     JobId id = steps.operation().job(task.jobName());
     NodeName node = node(next, id);
-    for (NodeStatus status : input.statuses().values()) {
-      status.jobs().stream()
-          .filter(
-              job ->
-                  job.id().operation().equals(id.operation())
-                      && !(job.id().equals(id) && status.node().equals(node)))
-          .forEach(job -> steps.add(new HostStep.RemoveJob(status.node(), job.id())));
-    }
+    removeJobs((holder, job) -> !(job.equals(id) && holder.equals(node)));
     if (next.job() instanceof BackgroundJob.AwaitUnused && isLost(node)) {
       steps.add(new WriteLedger(new LedgerEntry.JobFinished(id, new JobStatus.Succeeded(""))));
     } else if (hasJob(node, id) || isReady(next, node)) {
@@ -88,10 +81,10 @@ record BackupPlanner(
           next.job() instanceof BackgroundJob.Backup(BackupJob.SaveManifest manifest)
               ? new BackgroundJob.Backup(
                   manifest.withParts(
-                      task.progress().orElseThrow().resultsOf(BackupJob.SavePart.class)))
+                      task.progress().orElseThrow().results(BackupResult.Saved.class)))
               : next.job();
       switch (steps.job(node, id.name(), job)) {
-        case JobStatus.Running(long done, long total) ->
+        case JobStatus.Running(long done, long total, _) ->
             steps.progress(job.description() + " on " + node, done, total);
         case JobStatus.Failed(String message) ->
             finish(
@@ -100,6 +93,18 @@ record BackupPlanner(
                     "cannot %s on %s: %s".formatted(job.description(), node, message)));
         case JobStatus.Succeeded succeeded -> finish(id, succeeded);
       }
+    }
+  }
+
+  private void removeJobs(BiPredicate<NodeName, JobId> isObsolete) {
+    for (NodeStatus status : input.statuses().values()) {
+      status.jobs().stream()
+          .map(JobReport::id)
+          .filter(
+              job ->
+                  job.operation().equals(steps.operation().id())
+                      && isObsolete.test(status.node(), job))
+          .forEach(job -> steps.add(new HostStep.RemoveJob(status.node(), job)));
     }
   }
 
@@ -137,22 +142,28 @@ record BackupPlanner(
     return next.location()
             .map(location -> volumes.isAvailable(location, node))
             .orElseGet(() -> volumes.isReachable(node))
-        && !(next.job() instanceof BackgroundJob.Backup(BackupJob.RestorePart restore)
-            && next.location().orElse(null) instanceof DataLocation.Block(var volume)
-            && grows(volume, node, restore.saved()));
+        && !(next.location().orElse(null) instanceof DataLocation.Block(var volume)
+            && grows(volume, node, imageBytes(next.job())));
   }
 
-  /** A restore writes faster than a volume grows by itself. Loading a dump also writes a log. */
-  private boolean grows(BlockVolumeName volume, NodeName node, SavedPart saved) {
+  private static long imageBytes(BackgroundJob job) {
+    return switch (job) {
+      case BackgroundJob.Backup(BackupJob.RestorePart part) -> part.imageBytes();
+      case BackgroundJob.Backup(BackupJob.CheckRestore check) ->
+          check.parts().getFirst().imageBytes();
+      default -> 0;
+    };
+  }
+
+  /** A restore writes faster than a volume grows by itself. */
+  private boolean grows(BlockVolumeName volume, NodeName node, long wanted) {
     BlockStatus.Device device = volumes.device(volume, node).orElseThrow();
-    long log = saved.part().dump().isPresent() ? Math.min(saved.bytes(), GIB) : 0;
-    long required = new DataUsage(saved.files(), saved.bytes() + log, 0).requiredBytes();
+    // Until the restore writes, the volume has the limit of the current revision.
     long limit =
-        Objects.requireNonNull(volumes.placement().claims().get(volume))
-            .group()
-            .limitBytes()
-            .getOrDefault(volume, 0L);
-    long size = BlockVolumeName.wholeShards(Math.min(limit, Math.ceilDiv(required, GIB) * GIB));
+        Optional.ofNullable(volumes.placement().claims().get(volume))
+            .map(claim -> claim.group().limitBytes().get(volume))
+            .orElse(0L);
+    long size = Math.min(wanted, BlockVolumeName.wholeShards(limit));
     if (size > device.sizeBytes()) {
       steps.progress("enlarging volume " + volume, 0, 0);
       steps.add(new BlockStep.GrowVolume(node, volume, device.generation(), size));

@@ -33,8 +33,7 @@ import org.personalcontainers.core.step.SwarmStep;
 
 /**
  * Starts the jobs of a rolling reboot or upgrade, and decides whether its phase is complete. The
- * {@code MaintenanceController} then begins the next one, because that needs the health and a
- * clock.
+ * {@code MaintenanceHandler} then begins the next one, because that needs the health and a clock.
  */
 public record MaintenancePlanner(PlanningInput input, Operation operation, MaintainNodes task) {
   static void plan(PlanningInput input, PlanBuilder builder) {
@@ -200,9 +199,11 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
   }
 
   private Optional<String> otherOperation() {
-    return input.ledger().operations().blocking().stream()
-        .filter(other -> !other.equals(operation))
-        .findFirst()
+    Phase awaited = task.phase() == Phase.MIGRATE ? Phase.MIGRATE : Phase.DRAIN;
+    return input
+        .ledger()
+        .operations()
+        .conflictWith(operation.withTask(task.at(awaited, Optional.empty())))
         .map(other -> "operation %s (%s)".formatted(other.id(), other.task().description()));
   }
 

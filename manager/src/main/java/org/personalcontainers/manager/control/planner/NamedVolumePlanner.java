@@ -35,10 +35,6 @@ import org.personalcontainers.core.step.WriteLedger;
 
 /** Plans the operations that move and delete the data of stacks. */
 record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacement placement) {
-  private static final long GIB = 1L << 30;
-
-  /** The agent keeps this much of the block store free. */
-  private static final long STORE_RESERVE_BYTES = GIB / 2;
 
   static void plan(PlanningInput input, PlanBuilder builder) {
     for (Operation operation : input.ledger().operations().running()) {
@@ -163,7 +159,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
         return;
       }
       if (copy.to() instanceof DataLocation.Block(var volume)
-          ? !grow(volume, copy.node(), required, task.limitBytes(), target)
+          ? !grow(volume, copy.node(), usage.getFirst(), task.limitBytes(), target)
           : !hasSpace(copy.to(), required, target)) {
         return;
       }
@@ -175,18 +171,18 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
 
   /** Returns whether the volume is large enough. */
   private boolean grow(
-      BlockVolumeName volume, NodeName node, long required, long limit, DataUsage store) {
+      BlockVolumeName volume, NodeName node, DataUsage files, long limit, DataUsage store) {
+    long required = files.requiredBytes();
     BlockStatus.Device device = device(volume, node).orElseThrow();
-    long size = BlockVolumeName.wholeShards(Math.min(limit, Math.ceilDiv(required, GIB) * GIB));
+    long size = files.imageBytes(limit);
     if (required > limit) {
       steps.fail(
           "the files need %s, but the volume's limit is %s; set x-size in the compose file"
               .formatted(ByteSizes.format(required), ByteSizes.format(limit)));
       return false;
     }
-    long missing = size - device.sizeBytes();
-    if (missing > 0
-        && hasSpace(new DataLocation.Block(volume), missing + STORE_RESERVE_BYTES, store)) {
+    long missing = DataUsage.growthBytes(device.sizeBytes(), size);
+    if (missing > 0 && hasSpace(new DataLocation.Block(volume), missing, store)) {
       steps.progress("enlarging the volume", 0, 0);
       steps.add(new BlockStep.GrowVolume(node, volume, device.generation(), size));
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.Ledger;
@@ -117,7 +118,38 @@ public record ClusterState(
     return new ClusterState(highest + 1, spec, ledger, Optional.empty(), desired);
   }
 
-  public ClusterState withStacks(SortedMap<StackName, DesiredStack> stacks) {
+  /** A stack with partial data stays stopped, whichever change would start it. */
+  public ClusterState withStacks(SortedMap<StackName, DesiredStack> next) {
+    SortedMap<StackName, DesiredStack> guarded = new TreeMap<>(next);
+    guarded.replaceAll(
+        (name, stack) -> {
+          Optional<DesiredStack.PartialData> partial = partialData(name);
+          return switch (stack) {
+            case DesiredStack.Running run when partial.isPresent() ->
+                new DesiredStack.Stopped(run.content(), run.settings(), partial);
+            case DesiredStack.Stopped(var content, var settings, var own) ->
+                new DesiredStack.Stopped(content, settings, own.or(() -> partial));
+            default -> stack;
+          };
+        });
+    return replaceStacks(guarded);
+  }
+
+  public Optional<DesiredStack.PartialData> partialData(StackName name) {
+    return stacks().get(name) instanceof DesiredStack.Stopped stopped
+        ? stopped.partialData()
+        : Optional.empty();
+  }
+
+  /** Returns the state after a restore of the stack has succeeded. */
+  public ClusterState withCompleteData(StackName name) {
+    return stacks().get(name) instanceof DesiredStack.Stopped(var content, var settings, _)
+        ? replaceStacks(
+            SortedCopies.with(stacks(), name, new DesiredStack.Stopped(content, settings)))
+        : this;
+  }
+
+  private ClusterState replaceStacks(SortedMap<StackName, DesiredStack> stacks) {
     return new ClusterState(
         epoch, spec, ledger, supersededBy, DesiredResources.of(stacks, certificateBundle()));
   }

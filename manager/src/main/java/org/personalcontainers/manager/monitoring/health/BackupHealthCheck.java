@@ -6,13 +6,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.personalcontainers.core.api.BackupStatus;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
@@ -53,11 +58,7 @@ final class BackupHealthCheck implements HealthCheck {
     } else {
       BackupRecords.Results results = records.results();
       BackupSpec backup = spec.backup().get();
-      Instant due =
-          backup
-              .schedule()
-              .previous(input.now().minus(GRACE), backup.timeZone().id())
-              .orElse(Instant.MIN);
+      Instant due = backup.backups().previous(input.now().minus(GRACE)).orElse(Instant.MIN);
       targets.forEach(stack -> check(input, stack, results, due, findings));
       results
           .of(new BackupAction.Prune())
@@ -71,20 +72,32 @@ final class BackupHealthCheck implements HealthCheck {
                       "Old backups could not be deleted: " + failure.message() + ".",
                       "Fix the cause. The next scheduled backup tries again."));
     }
-    var ledger = input.cluster().ledger();
-    for (Optional<StackName> stack : targets) {
-      stack
-          .flatMap(name -> new StackRepository(input.documents()).interruptedRestore(ledger, name))
-          .ifPresent(
-              restore ->
-                  findings.warning(
-                      FindingCode.RESTORE_FAILED,
-                      subject(stack),
-                      "Stack %s is stopped and has only a part of its data, because operation %s did not finish."
-                          .formatted(stack.orElseThrow(), restore.id()),
-                      "Restore it again. For the cause, run: pcctl operation show "
-                          + restore.id()));
-    }
+    input
+        .cluster()
+        .stacks()
+        .forEach(
+            (stack, desired) -> {
+              if (desired instanceof DesiredStack.Stopped stopped) {
+                stopped
+                    .partialData()
+                    .filter(
+                        it ->
+                            !input
+                                .cluster()
+                                .ledger()
+                                .operations()
+                                .isRunning(new OperationId(it.operation())))
+                    .ifPresent(
+                        partial ->
+                            findings.warning(
+                                FindingCode.RESTORE_FAILED,
+                                EventSubject.Kind.STACK.named(stack),
+                                "Stack %s is stopped and has only a part of its data, because operation %s did not finish."
+                                    .formatted(stack, partial.operation()),
+                                "Restore it again. For the cause, run: pcctl operation show "
+                                    + partial.operation()));
+              }
+            });
   }
 
   private static EventSubject subject(Optional<StackName> stack) {
@@ -126,13 +139,17 @@ final class BackupHealthCheck implements HealthCheck {
                         .formatted(target, warnings.getFirst()),
                     "Add the label that stops the stack during its backup, or that excludes the file. Then run: pcctl backup run"
                         + argument));
-    if (results.since().isBefore(due)
-        && last.success()
-            .map(BackupStatus.Success::at)
-            .orElseGet(() -> deployed(input, stack))
-            .isBefore(due)) {
-      findings.warning(
+    // A time in the future says nothing about the age of a backup.
+    Predicate<Instant> isOld = time -> time.isBefore(due) || Schedule.isInFuture(time, input.now());
+    if (isOld.test(results.since())
+        && isOld.test(
+            last.success().map(BackupStatus.Success::at).orElseGet(() -> deployed(input, stack)))) {
+      // A first backup can take days, and must not keep maintenance from running.
+      boolean isFirstRunning =
+          last.success().isEmpty() && BackupRecords.isRunning(input.cluster().ledger(), stack);
+      findings.add(
           FindingCode.BACKUP_TOO_OLD,
+          isFirstRunning ? Severity.INFO : Severity.WARNING,
           subject(stack),
           last.success()
               .map(
@@ -140,8 +157,7 @@ final class BackupHealthCheck implements HealthCheck {
                       "The last backup of %s is from %s."
                           .formatted(target, it.at().truncatedTo(ChronoUnit.MINUTES)))
               .orElse("There is no backup of " + target + "."),
-          "Look for an operation that does not end with pcctl operation ls, then run: pcctl backup run"
-              + argument);
+          "If pcctl operation ls shows no running backup, run: pcctl backup run" + argument);
     }
     results
         .of(new BackupAction.TestRestore(stack))

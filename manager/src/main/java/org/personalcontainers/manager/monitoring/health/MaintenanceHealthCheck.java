@@ -14,6 +14,16 @@ final class MaintenanceHealthCheck implements HealthCheck {
       return;
     }
     MaintenanceRecord found = MaintenanceRecord.DOCUMENT.read(input.documents());
+    found
+        .missed()
+        .ifPresent(
+            window ->
+                findings.warning(
+                    FindingCode.MAINTENANCE_WINDOW_MISSED,
+                    EventSubject.CLUSTER,
+                    "No updates were installed in the maintenance window of %s, because %s."
+                        .formatted(window.start(), window.reason()),
+                    "Fix the cause before the next window. To install the updates now, run: pcctl cluster upgrade --os"));
     nodes(found, it -> it.packages() > 0)
         .ifPresent(
             nodes ->

@@ -25,7 +25,8 @@ final class OperationHealthCheck implements HealthCheck {
     for (Operation operation : operations.all()) {
       if (operation.state() == Operation.State.FAILED
           && !operation.retried()
-          && !(operation.task() instanceof OperationTask.Backup)
+          && !(operation.task() instanceof OperationTask.Backup backup
+              && (backup.writes() || backup.priority() != OperationTask.Backup.Priority.RESTORE))
           && operations.latestLike(operation.task()).equals(Optional.of(operation))) {
         check(operation, input, findings);
       }

@@ -164,7 +164,7 @@ final class BackupJobList {
   }
 
   BackupProgress backUp(BackupAction.Reason reason) {
-    stack.ifPresent(name -> data.repository().requireCompleteData(state.ledger(), name));
+    stack.ifPresent(data::requireCompleteData);
     BackupCoverage.Covered covered = covered(isRunning());
     // A stack that is stopped must not be started during the copy, and may still be stopping.
     boolean stops =
@@ -357,7 +357,15 @@ final class BackupJobList {
       if (saved.snapshot().isPresent() && saved.part().location().isPresent()) {
         BackupPart target = target(saved.part(), imported.map(StackImport::revision));
         stack.ifPresent(name -> check(name, saved, target.location().orElseThrow(), volumes));
-        parts.add(new BackupJob.RestorePart(saved, target, stack.isPresent()));
+        long imageBytes =
+            target.location().orElseThrow() instanceof DataLocation.Block(var volume)
+                ? saved.imageBytes(
+                    volumes.stream()
+                        .mapToLong(group -> group.limitBytes().getOrDefault(volume, 0L))
+                        .max()
+                        .orElse(0))
+                : 0;
+        parts.add(new BackupJob.RestorePart(saved, target, stack.isPresent(), imageBytes));
       }
     }
     return new Restoration(imported, parts, volumes);
@@ -445,7 +453,7 @@ final class BackupJobList {
                 });
         yield progress(false, List.of());
       }
-      case KEEP -> keep(restoration);
+      case KEEP -> prepare(restoration, action.keeps());
       case WRITE -> {
         awaitUnused(restoration.parts().stream().map(BackupJob.RestorePart::target).toList());
         // Only a block volume is fenced, so no other job may continue elsewhere.
@@ -458,7 +466,7 @@ final class BackupJobList {
   }
 
   /** Saves the files as they are, because a broken database gives no dump. */
-  private BackupProgress keep(Restoration restoration) {
+  private void keep(Restoration restoration) {
     Map<Optional<DataLocation>, BackupPart> parts = new LinkedHashMap<>();
     Stream.concat(
             current.stream().flatMap(_ -> covered(false).parts().stream()),
@@ -469,7 +477,24 @@ final class BackupJobList {
                     || state.spec().nodes().containsKey(local.node()))
         .forEach(part -> parts.merge(part.location(), part, BackupPart::union));
     save(List.copyOf(parts.values()), BackupAction.Reason.RESTORE, true);
+  }
+
+  /** The planner enlarges a volume before its check, while a failure still leaves the old data. */
+  private BackupProgress prepare(Restoration restoration, boolean keeps) {
+    if (keeps) {
+      keep(restoration);
+    }
     var blocks = state.ledger().blocks();
+    for (BackupJob.RestorePart part : restoration.parts()) {
+      if (part.target().location().orElseThrow() instanceof DataLocation.Block(var volume)
+          && blocks.volumes().containsKey(volume)) {
+        add(
+            new BackupJob.CheckRestore(List.of(part), false),
+            part.target().location(),
+            repository.node(),
+            false);
+      }
+    }
     Stream<BlockVolumeGroup> left =
         restoration.volumes().stream()
             .filter(group -> group.volumes().stream().anyMatch(blocks.volumes()::containsKey));

@@ -16,7 +16,9 @@ import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.StackName;
@@ -120,6 +122,14 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
         .toList();
   }
 
+  /** Returns whether a backup of the stack has begun, or is in the queue. */
+  public static boolean isRunning(Ledger ledger, Optional<StackName> stack) {
+    return ledger.operations().running(OperationTask.Backup.class).stream()
+        .anyMatch(
+            it ->
+                it.action() instanceof BackupAction.BackUp backUp && backUp.stack().equals(stack));
+  }
+
   public Optional<RepositoryAccess> access() {
     return Optional.ofNullable(documents.get(ACCESS))
         .map(document -> ACCESS_CODEC.read(document.content().bytes()));
@@ -168,7 +178,7 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
                 request.query(ApiParameters.STACK_REVISION)));
   }
 
-  static BackupManifest.Export export(
+  public static BackupManifest.Export export(
       ClusterAccess cluster, Optional<StackName> stack, Optional<Long> number) throws IOException {
     ClusterState state =
         cluster.state().orElseThrow(() -> new IOException("the manager has no cluster state"));

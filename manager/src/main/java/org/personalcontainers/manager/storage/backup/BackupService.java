@@ -102,8 +102,7 @@ public record BackupService(ApiContext context) {
     Optional<BackupSpec> spec = state.spec().backup();
     return new BackupStatus(
         spec,
-        spec.filter(it -> !it.paused())
-            .flatMap(it -> it.schedule().next(context.clock().instant(), it.timeZone().id())),
+        spec.filter(it -> !it.paused()).flatMap(it -> it.backups().next(context.clock().instant())),
         targets,
         missing);
   }
@@ -384,10 +383,7 @@ public record BackupService(ApiContext context) {
 
   /** The data that an interrupted restore has left must not displace the backup from before it. */
   static boolean isIncomplete(ApiContext context, Optional<StackName> stack) {
-    return stack
-        .flatMap(
-            name -> StackRepository.of(context).interruptedRestore(context.state().ledger(), name))
-        .isPresent();
+    return stack.flatMap(context.state()::partialData).isPresent();
   }
 
   public BackupMessages.Started restore(

@@ -13,6 +13,7 @@ import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -75,10 +76,12 @@ record RepositoryClient(ApiContext context, RepositoryAccess access, NodeName no
   }
 
   BackupManifest manifest(BackupId id) {
-    try (BoundedHttpClient agent = connect();
-        StreamedResponse file = open(agent, id.value(), BackupManifest.FILE)) {
+    var call =
+        AgentEndpoints.READ_SNAPSHOT_FILE.call(
+            new RepositoryQuery(access, id.value(), BackupManifest.FILE));
+    try {
       return JsonCodec.stored(BackupManifest.class)
-          .read(file.readAll(MAX_MANIFEST_BYTES, AgentConnector.TIMEOUT).orThrow().body());
+          .read(context.agents().download(nodeSpec(), call, MAX_MANIFEST_BYTES));
     } catch (IOException | DecodeException e) {
       // The response breaks off without a reason, but these requests find the usual ones.
       find(id);
@@ -88,10 +91,12 @@ record RepositoryClient(ApiContext context, RepositoryAccess access, NodeName no
     }
   }
 
+  private NodeSpec nodeSpec() {
+    return Objects.requireNonNull(context.state().spec().nodes().get(node));
+  }
+
   BoundedHttpClient connect() {
-    return context
-        .agents()
-        .connect(Objects.requireNonNull(context.state().spec().nodes().get(node)));
+    return context.agents().connect(nodeSpec());
   }
 
   StreamedResponse open(BoundedHttpClient agent, String snapshot, String path) throws IOException {
@@ -101,8 +106,8 @@ record RepositoryClient(ApiContext context, RepositoryAccess access, NodeName no
   }
 
   <R> R send(ApiEndpoint<RepositoryQuery, R> endpoint, RepositoryQuery query) {
-    try (BoundedHttpClient agent = connect()) {
-      return agent.send(endpoint.call(query), AgentConnector.TIMEOUT);
+    try {
+      return context.agents().send(nodeSpec(), endpoint.call(query));
     } catch (IOException e) {
       throw ApiException.unprocessable(
           "%s cannot use repository %s: %s".formatted(node, access.repository(), e.getMessage()),

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.CopyDifference;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -21,25 +20,29 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ShardChecksums;
 import org.personalcontainers.manager.control.agents.AgentConnector;
-import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.operation.OperationHandler;
+import org.personalcontainers.manager.control.operation.RunningOperation;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.workload.stack.VerificationRecord;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
  * Compares the copies of block volumes on the leader. It also starts a comparison each month, and
  * after most bricks have restarted together, because copies can then differ without Gluster's
  * knowledge.
  */
-public final class VerificationController {
+public final class VerificationController implements OperationHandler<VerifyCopies> {
   public static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final String REQUESTER = "maintenance";
   private static final Duration PERIOD = Duration.ofDays(30);
@@ -62,23 +65,24 @@ public final class VerificationController {
     this.context = context;
   }
 
+  /** Starts a comparison if one is due. */
   public void runPass() throws InterruptedException {
     Optional<PlanningInput> observed = context.cluster().lastPass().map(ReconcilePass::input);
-    if (observed.isEmpty()) {
-      return;
-    }
-    Optional<Operation> running = running();
-    if (running.isPresent()) {
-      compare(observed.get(), running.get(), (VerifyCopies) running.get().task());
-    } else {
+    if (observed.isPresent()
+        && context.state().ledger().operations().running(VerifyCopies.class).isEmpty()) {
       schedule(observed.get());
     }
   }
 
-  private Optional<Operation> running() {
-    return context.state().ledger().operations().running().stream()
-        .filter(it -> it.task() instanceof VerifyCopies)
-        .findFirst();
+  @Override
+  public Class<VerifyCopies> type() {
+    return VerifyCopies.class;
+  }
+
+  @Override
+  public Wait advance(RunningOperation running, VerifyCopies task) throws InterruptedException {
+    compare(context.lastPass().input(), running, task);
+    return Wait.LENGTHY_WORK;
   }
 
   private VerificationRecord record() {
@@ -103,6 +107,8 @@ public final class VerificationController {
     }
     VerificationRecord last = record();
     Instant now = context.clock().instant();
+    Instant lastStart =
+        last.lastStart().filter(time -> !Schedule.isInFuture(time, now)).orElse(now);
     long restarted =
         bootIds.entrySet().stream()
             .filter(
@@ -111,11 +117,8 @@ public final class VerificationController {
             .count();
     List<BlockVolumeName> volumes = VerificationService.volumes(context.state().ledger());
     if (volumes.isEmpty()
-        || (2 * restarted <= bricks.size()
-            && last.lastStart().orElse(now).plus(PERIOD).isAfter(now))) {
-      writes(
-              new VerificationRecord(
-                  last.lastStart().or(() -> Optional.of(now)), bootIds, last.differences()))
+        || (2 * restarted <= bricks.size() && lastStart.plus(PERIOD).isAfter(now))) {
+      writes(new VerificationRecord(Optional.of(lastStart), bootIds, last.differences()))
           .forEach(context::write);
       dueSince = Optional.empty();
     } else if (dueSince.isEmpty()) {
@@ -134,7 +137,7 @@ public final class VerificationController {
     }
   }
 
-  private void compare(PlanningInput input, Operation operation, VerifyCopies task)
+  private void compare(PlanningInput input, RunningOperation running, VerifyCopies task)
       throws InterruptedException {
     VerifyCopies.Cursor start = task.position();
     BlockVolumeName volume = task.volumes().get(start.volume());
@@ -167,31 +170,31 @@ public final class VerificationController {
         shard++;
       }
     } catch (UnreadableCopyException e) {
-      commit(
-          operation,
-          state -> finish(state, operation, Operation.State.FAILED, String.valueOf(e.getMessage())),
-          record());
+      running.finish(Operation.State.FAILED, String.valueOf(e.getMessage()));
       return;
     } catch (IOException nodeIsDown) {
       // A later pass continues, when the node is back.
     }
     if (!exists || (shard > 0 && shard >= shards)) {
-      advance(
-          operation,
+      save(
+          running,
           task,
           new VerifyCopies.Cursor(start.volume() + 1, 0, 0),
           record().with(volume, found.filter(_ -> exists)));
     } else if (shard > start.shard()) {
-      advance(
-          operation,
+      save(
+          running,
           task,
           new VerifyCopies.Cursor(start.volume(), shard, shards),
           record().with(volume, found));
     }
   }
 
-  private void advance(
-      Operation operation, VerifyCopies task, VerifyCopies.Cursor next, VerificationRecord record)
+  private void save(
+      RunningOperation running,
+      VerifyCopies task,
+      VerifyCopies.Cursor next,
+      VerificationRecord record)
       throws InterruptedException {
     String differences =
         task.volumes().stream()
@@ -202,39 +205,17 @@ public final class VerificationController {
                         .map(it -> "volume " + volume + " differs " + it.description())
                         .stream())
             .collect(Collectors.joining("; "));
-    commit(
-        operation,
-        state -> {
-          if (next.volume() < task.volumes().size()) {
-            Operation advanced = operation.withTask(new VerifyCopies(task.volumes(), next));
-            return state.with(state.ledger().with(state.ledger().operations().with(advanced)));
-          }
-          return differences.isEmpty()
-              ? finish(state, operation, Operation.State.SUCCEEDED, "all copies are equal")
-              : finish(
-                  state,
-                  operation,
-                  Operation.State.FAILED,
-                  differences
-                      + "; nothing was changed; to repair a volume, run: pcctl volume resolve NAME");
-        },
-        record);
-  }
-
-  private ClusterState finish(
-      ClusterState state, Operation operation, Operation.State result, String message) {
-    return state.withFinished(operation, result, message, context.clock().instant());
-  }
-
-  /** Changes nothing if the operation was canceled meanwhile. */
-  private void commit(
-      Operation operation, UnaryOperator<ClusterState> change, VerificationRecord record)
-      throws InterruptedException {
-    context.changeReadingStore(
-        state ->
-            state.ledger().operations().get(operation.id()).equals(Optional.of(operation))
-                ? new Proposal.Accepted(change.apply(state), writes(record))
-                : new Proposal.Accepted(state));
+    StateChangeRequest saved = state -> new Proposal.Accepted(state, writes(record));
+    if (next.volume() < task.volumes().size()) {
+      running.enter(new VerifyCopies(task.volumes(), next), saved);
+    } else if (differences.isEmpty()) {
+      running.finish(Operation.State.SUCCEEDED, "all copies are equal", saved);
+    } else {
+      running.finish(
+          Operation.State.FAILED,
+          differences + "; nothing was changed; to repair a volume, run: pcctl volume resolve NAME",
+          saved);
+    }
   }
 
   /** A brick's disk has returned an error. */

@@ -280,7 +280,7 @@ public record StackImport(
   }
 
   /** Returns the change that makes this the revision of the stack, which is then stopped. */
-  public Proposal.Accepted propose(ClusterState state) {
+  public Proposal.Accepted propose(ClusterState state, DesiredStack.PartialData partial) {
     StackUpdater updater = new StackUpdater(context, name);
     StackRepository repository = with(context, secrets);
     RenderedStack rendered = updater.resolveSecrets(repository, revision).stack();
@@ -291,7 +291,8 @@ public record StackImport(
         new ArrayList<>(StackRevisionRetention.of(context, state, name).writes(revision));
     writes.addAll(writes(context.cluster().documents(), secrets));
     DesiredStack stopped =
-        new DesiredStack.Stopped(rendered.content(), revision.specSettings().content());
+        new DesiredStack.Stopped(
+            rendered.content(), revision.specSettings().content(), Optional.of(partial));
     Proposal.Accepted change =
         new Proposal.Accepted(
             state.withStacks(updater.lookup().with(state.stacks(), stopped)), writes);

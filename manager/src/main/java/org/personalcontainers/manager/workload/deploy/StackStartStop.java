@@ -12,6 +12,7 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
+import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
@@ -76,7 +77,7 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
   private DeployStackResult startStopped(DesiredStack.Stopped stopped, RequestContext apiRequest)
       throws InterruptedException {
     int next = StackRepository.of(context).nextNumber(updater.name());
-    StackRepository.of(context).requireCompleteData(context.state().ledger(), updater.name());
+    new StackData(context.state(), StackRepository.of(context)).requireCompleteData(updater.name());
     StackRevision stored = revision(StackRepository.of(context), stopped.content());
     RestoredRevision restored = RestoredRevision.of(context, updater.name(), stored);
     if (restored.isRendered()) {

@@ -379,6 +379,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   private DeployStackResult commit(
       StackRevision revision, List<String> warnings, RequestContext apiRequest)
       throws InterruptedException {
+    new StackData(context.state(), StackRepository.of(context)).requireCompleteData(name);
     SecretReferences.Resolved resolved = validate(revision, apiRequest);
     DesiredStack.Running desired =
         lookup.desired(resolved).withSettings(revision.specSettings().content());

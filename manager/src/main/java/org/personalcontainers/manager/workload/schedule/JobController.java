@@ -21,6 +21,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -194,20 +195,32 @@ public final class JobController {
 
   /** After an outage, only the last time that was due runs. */
   static Job schedule(Job job, Instant now) {
-    if (job.nextAt().filter(now::isBefore).isPresent()) {
-      return job;
-    }
     Job next = job.withNext(job.schedule().next(now));
-    if (job.nextAt().isEmpty()) {
+    Optional<Instant> handled =
+        job.nextAt().flatMap(time -> job.schedule().previous(time.minusMillis(1)));
+    if (handled.isEmpty()) {
       return next;
     }
-    Instant first = job.nextAt().get();
+    Schedule.Check check = job.schedule().check(handled.get(), now);
+    if (check.handled().equals(handled.get())) {
+      return job;
+    }
+    // After the clock was set back, a time can be due that has run already.
     Instant last =
-        job.schedule().cron().previous(now, job.schedule().timeZone().id()).orElse(first);
-    if (first.isBefore(last)) {
+        check
+            .due()
+            .filter(time -> job.runs().stream().noneMatch(run -> run.time().equals(time)))
+            .orElse(null);
+    if (last == null) {
+      return next;
+    }
+    if (check.missed().isPresent()) {
       next =
           next.with(
-              Run.of(first, State.MISSED, "the cluster could start no run before that of " + last));
+              Run.of(
+                  check.missed().get(),
+                  State.MISSED,
+                  "the cluster could start no run before that of " + last));
     }
     return next.with(
         job.active().isEmpty()

@@ -123,6 +123,17 @@ public record StackData(ClusterState state, StackRepository repository) {
     }
   }
 
+  /** Throws from when a restore begins to write until one has succeeded. */
+  public void requireCompleteData(StackName stack) {
+    DesiredStack.PartialData partial = state.partialData(stack).orElse(null);
+    if (partial != null) {
+      throw ApiException.conflict(
+          "operation %s has restored only a part of the data of stack %s"
+              .formatted(partial.operation(), stack),
+          "when it has ended, repeat it: pcctl backup restore " + stack);
+    }
+  }
+
   /** A mount of a whole shared volume, as in a file browser, does not count. */
   private boolean reaches(VolumeMount mount, DataLocation data) {
     return location(mount)

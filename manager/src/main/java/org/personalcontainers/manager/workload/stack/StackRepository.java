@@ -19,14 +19,10 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.ledger.Ledger;
-import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
-import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -222,38 +218,6 @@ public record StackRepository(
             revision.secretUses().references().keySet().stream().map(SecretRecord::name))
         .flatMap(names -> names)
         .toList();
-  }
-
-  /**
-   * Returns the restore that has left the stack with only a part of its data, until it is deployed
-   * again.
-   */
-  public Optional<Operation> interruptedRestore(Ledger ledger, StackName stack) {
-    return ledger.operations().unfinished().stream()
-        .filter(
-            it ->
-                it.task() instanceof OperationTask.Backup task
-                    && task.writes()
-                    && task.action().stack().equals(Optional.of(stack)))
-        .filter(
-            it ->
-                it.finishedAt()
-                    .flatMap(
-                        end ->
-                            newestFirst(stack).findFirst().filter(last -> !last.at().isAfter(end)))
-                    .isPresent())
-        .findFirst();
-  }
-
-  /** Throws after an {@link #interruptedRestore}. */
-  public void requireCompleteData(Ledger ledger, StackName stack) {
-    Operation restore = interruptedRestore(ledger, stack).orElse(null);
-    if (restore != null) {
-      throw ApiException.conflict(
-          "operation %s has restored only a part of the data of stack %s"
-              .formatted(restore.id(), stack),
-          "repeat it: pcctl backup restore " + stack);
-    }
   }
 
   public int nextNumber(StackName stack) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.control.operation.OperationDriver;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.Attribution;
@@ -151,13 +153,15 @@ class BackupPreparationTest {
 
     assertEquals(Set.of(), importAs("copy", manifest).secrets().keySet());
     StackImport restored = importAs("shop", manifest);
-    context.changeReadingStore(restored::propose);
+    context.changeReadingStore(
+        state -> restored.propose(state, new DesiredStack.PartialData("1", List.of())));
 
     assertEquals(
         Optional.of("old"),
         new SecretRepository(context.cluster().documents()).text(new SecretName("token")));
     assertInstanceOf(DesiredStack.Stopped.class, context.state().stacks().get(SHOP));
     assertEquals(restored.revision().number(), revision().number());
+    assertEquals(409, stacks.submit("shop", FILE, Map.of()).status(), "its data is partial");
   }
 
   @Test
@@ -169,7 +173,9 @@ class BackupPreparationTest {
 
     OperationId backup = deploy("shop", FILE.replace("web:1", "web:2")).backup().orElseThrow();
     assertEquals(409, stacks.submit("shop", FILE.replace("web:1", "web:3"), Map.of()).status());
-    new BackupController(context).runPass();
+    new OperationDriver(
+            context, List.of(new BackupHandler(context)), Runnable::run, System.err::println)
+        .runPass(Duration.ZERO);
 
     assertEquals(
         Operation.State.FAILED,

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.JobList;
-import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.CronSchedule;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.TimeZoneName;
 
@@ -23,7 +23,7 @@ class JobControllerTest {
           new JobList.Job(
               new StackName("blog"),
               new ServiceName("cleanup"),
-              new JobSchedule(new CronSchedule("0 3 * * *"), new TimeZoneName("Europe/Berlin")),
+              new Schedule(new CronSchedule("0 3 * * *"), new TimeZoneName("Europe/Berlin")),
               Optional.empty(),
               List.of()),
           DUE.minusSeconds(5));
@@ -49,6 +49,13 @@ class JobControllerTest {
     }
     assertEquals(DUE, current.active().orElseThrow().time());
     assertEquals(10, Collections.frequency(states(current), JobList.State.SKIPPED));
+  }
+
+  @Test
+  void continuesAfterClockWasOneMonthAhead() {
+    JobList.Job ahead = JobController.schedule(job, DUE.plus(DAY.multipliedBy(30)));
+
+    assertEquals(Optional.of(DUE), JobController.schedule(ahead, DUE.minusSeconds(5)).nextAt());
   }
 
   @Test

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.json.PendingUpdates;
@@ -18,9 +17,10 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.agents.AgentConnector;
+import org.personalcontainers.manager.control.operation.OperationHandler;
+import org.personalcontainers.manager.control.operation.RunningOperation;
 import org.personalcontainers.manager.control.planner.MaintenancePlanner;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
-import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.NameListFormatter;
@@ -28,105 +28,102 @@ import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.storage.backup.BackupService;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.transport.agent.AgentEndpoints;
+import org.testcontainers.containers.wait.strategy.Wait;
 
-/**
- * Takes a rolling reboot or upgrade from phase to phase. Each change is one commit, so the next
- * leader continues.
- */
-public final class MaintenanceController {
-  /** The tests on real nodes shorten it. */
-  private static final Duration TIMEOUT =
-      Duration.ofSeconds(Long.getLong("personal-containers.maintenance-timeout", 900));
-
-  private static final Duration LONG_TIMEOUT = Duration.ofHours(24);
-
+/** Takes a rolling reboot or upgrade from phase to phase. Only one of them runs at a time. */
+public final class MaintenanceHandler implements OperationHandler<MaintainNodes> {
   /** After a node has returned, the cluster must stay healthy for this long. */
   private static final Duration STABLE_TIME = Duration.ofSeconds(15);
 
   private final ApiContext context;
   private final MaintenanceService service;
   private final LongFunction<StoreResult> migration;
+  private volatile Optional<LastWait> lastWait = Optional.empty();
 
-  private Optional<Operation> observed = Optional.empty();
-  private Instant phaseStart = Instant.MIN;
-  private Instant lastActivity = Instant.MIN;
-  private Instant lastWait = Instant.MIN;
+  /** What a phase has last waited for, and when. */
+  private record LastWait(RunningOperation running, String event) {}
 
-  public MaintenanceController(MaintenanceService service, LongFunction<StoreResult> migration) {
+  public MaintenanceHandler(MaintenanceService service, LongFunction<StoreResult> migration) {
     this.context = service.context();
     this.service = service;
     this.migration = migration;
   }
 
-  /** Returns whether an operation is running. */
-  public boolean runPass() throws InterruptedException {
-    PlanningInput input = context.cluster().lastPass().map(ReconcilePass::input).orElse(null);
-    if (input != null) {
-      for (Operation operation : input.ledger().operations().running()) {
-        if (operation.task() instanceof MaintainNodes task) {
-          check(new MaintenancePlanner(input, operation, task));
-          return true;
-        }
-      }
-    }
-    observed = Optional.empty();
-    return false;
+  @Override
+  public Class<MaintainNodes> type() {
+    return MaintainNodes.class;
   }
 
-  private void check(MaintenancePlanner phase) throws InterruptedException {
-    Instant now = context.clock().instant();
-    MaintainNodes task = phase.task();
-    if (!observed.equals(Optional.of(phase.operation()))) {
-      observed = Optional.of(phase.operation());
-      phaseStart = now;
-      lastActivity = now;
-      lastWait = now;
+  @Override
+  public Wait advance(RunningOperation running, MaintainNodes task) throws InterruptedException {
+    PlanningInput input = context.lastPass().input();
+    // Observations from before the phase could make it look complete.
+    if (!input.ledger().operations().all().contains(running.operation())) {
+      return Wait.WORK;
     }
-    if (!phase.input().spec().nodes().containsKey(task.node())) {
-      nextNode(phase, task);
-      return;
+    MaintenancePlanner phase = new MaintenancePlanner(input, running.operation(), task);
+    if (!input.spec().nodes().containsKey(task.node())) {
+      nextNode(running, phase, task);
+      return Wait.WORK;
     }
     Optional<String> awaited = phase.awaited();
     if (awaited.isEmpty() && (task.phase() == Phase.CHECK || task.phase() == Phase.HEAL)) {
       awaited =
           service.problems().stream()
-              .filter(it -> !task.accepted().contains(it.code().name()))
+              .filter(it -> !task.accepted().contains(MaintenanceService.acceptance(it)))
               .findFirst()
               .map(it -> "the cluster to be healthy (" + it.code() + ")");
     }
-    if (phase.isLengthy()) {
-      lastActivity = now;
-    }
     if (awaited.isPresent()) {
-      lastWait = now;
-      if (now.isAfter(lastActivity.plus(TIMEOUT)) || now.isAfter(phaseStart.plus(LONG_TIMEOUT))) {
-        finish(phase, Operation.State.FAILED, "timed out waiting for " + awaited.get());
-      }
-    } else if (task.phase() != Phase.HEAL || now.isAfter(lastWait.plus(STABLE_TIME))) {
-      advance(phase, task);
+      lastWait = Optional.of(new LastWait(running, awaited.get()));
+    } else if (task.phase() != Phase.HEAL || isStable(running)) {
+      complete(running, phase, task);
     }
+    return phase.isLengthy() ? Wait.LENGTHY_WORK : Wait.WORK;
   }
 
-  private void advance(MaintenancePlanner phase, MaintainNodes task) throws InterruptedException {
+  /** A later wait is from an earlier term of this leader. */
+  private Optional<LastWait> lastWait(RunningOperation running) {
+    return lastWait.filter(
+        it ->
+            it.running().operation().equals(running.operation())
+                && it.running().elapsed().compareTo(running.elapsed()) <= 0);
+  }
+
+  private boolean isStable(RunningOperation running) {
+    Duration since = lastWait(running).map(it -> it.running().elapsed()).orElse(Duration.ZERO);
+    return running.elapsed().minus(since).compareTo(STABLE_TIME) > 0;
+  }
+
+  @Override
+  public void fail(RunningOperation running, MaintainNodes task, String cause)
+      throws InterruptedException {
+    running.finish(
+        Operation.State.FAILED,
+        lastWait(running).map(it -> "timed out waiting for " + it.event()).orElse(cause));
+  }
+
+  private void complete(RunningOperation running, MaintenancePlanner phase, MaintainNodes task)
+      throws InterruptedException {
     boolean onlyReboots = task.work() == MaintainNodes.Work.REBOOT;
     switch (task.phase()) {
       case DOWNLOAD -> {
         MaintainNodes next =
             task.work().upgradesProduct() ? task.withVersion(result(phase).available()) : task;
         if (onlyReboots || result(phase).packages() > 0 || result(phase).rebootRequired()) {
-          enter(phase, next, Phase.CHECK);
+          enter(running, phase, next, Phase.CHECK);
         } else {
-          nextNode(phase, next);
+          nextNode(running, phase, next);
         }
       }
-      case CHECK -> enter(phase, task, Phase.DRAIN);
-      case DRAIN -> enter(phase, task, onlyReboots ? Phase.REBOOT : Phase.INSTALL);
+      case CHECK -> enter(running, phase, task, Phase.DRAIN);
+      case DRAIN -> enter(running, phase, task, onlyReboots ? Phase.REBOOT : Phase.INSTALL);
       case INSTALL ->
-          enter(phase, task, result(phase).rebootRequired() ? Phase.REBOOT : Phase.VERIFY);
-      case REBOOT -> enter(phase, task, Phase.VERIFY);
-      case VERIFY -> enter(phase, task, Phase.HEAL);
-      case HEAL -> nextNode(phase, task);
-      case MIGRATE -> migrate(phase);
+          enter(running, phase, task, result(phase).rebootRequired() ? Phase.REBOOT : Phase.VERIFY);
+      case REBOOT -> enter(running, phase, task, Phase.VERIFY);
+      case VERIFY -> enter(running, phase, task, Phase.HEAL);
+      case HEAL -> nextNode(running, phase, task);
+      case MIGRATE -> migrate(running, phase);
     }
   }
 
@@ -134,17 +131,17 @@ public final class MaintenanceController {
     return PendingUpdates.decode(((JobStatus.Succeeded) phase.jobStatus().orElseThrow()).result());
   }
 
-  private void nextNode(MaintenancePlanner phase, MaintainNodes task) throws InterruptedException {
+  private void nextNode(RunningOperation running, MaintenancePlanner phase, MaintainNodes task)
+      throws InterruptedException {
     int next = task.position().index() + 1;
     if (next < task.nodes().size()) {
-      commit(phase, state -> with(state, phase, task.at(MaintainNodes.Position.startOf(next))));
+      running.enter(task.at(MaintainNodes.Position.startOf(next)));
     } else if (task.work().upgradesProduct()
         && task.phase() != Phase.MIGRATE
         && service.isMigrationPending()) {
-      enter(phase, task, Phase.MIGRATE);
+      enter(running, phase, task, Phase.MIGRATE);
     } else {
-      finish(
-          phase,
+      running.finish(
           Operation.State.SUCCEEDED,
           switch (task.work()) {
             case REBOOT -> "rebooted " + NameListFormatter.format(task.nodes());
@@ -164,7 +161,8 @@ public final class MaintenanceController {
   }
 
   /** Workers count too, because they can become managers. */
-  private void migrate(MaintenancePlanner phase) throws InterruptedException {
+  private void migrate(RunningOperation running, MaintenancePlanner phase)
+      throws InterruptedException {
     PlanningInput input = phase.input();
     var reports =
         context.agents().sendToAll(input, AgentEndpoints.GET_HEALTH.call(), AgentConnector.TIMEOUT);
@@ -199,56 +197,27 @@ public final class MaintenanceController {
     } else {
       StoreResult result = migration.apply(context.lastPass().term());
       if (result instanceof StoreResult.Committed) {
-        nextNode(phase, phase.task());
+        nextNode(running, phase, phase.task());
         return;
       }
       error = result.describe();
     }
-    if (context.clock().instant().isAfter(lastActivity.plus(STABLE_TIME))) {
-      finish(phase, Operation.State.FAILED, "the cluster state was not migrated: " + error);
+    if (isStable(running)) {
+      running.finish(Operation.State.FAILED, "the cluster state was not migrated: " + error);
     }
   }
 
-  private void enter(MaintenancePlanner phase, MaintainNodes task, Phase next)
+  private void enter(
+      RunningOperation running, MaintenancePlanner phase, MaintainNodes task, Phase next)
       throws InterruptedException {
-    MaintainNodes moved =
-        task.at(new MaintainNodes.Position(task.position().index(), next, phase.bootId()));
-    // An operation that has started since the last pass must not lose its node.
-    commit(
-        phase,
-        state ->
-            next == Phase.DRAIN && state.ledger().operations().blocking().size() > 1
-                ? state
-                : BackupService.enqueue(
-                    with(state, phase, moved),
-                    next == Phase.MIGRATE ? backups(state) : List.of(),
-                    phase.operation().requestedBy(),
-                    context.clock().instant()));
-  }
-
-  private static ClusterState with(
-      ClusterState state, MaintenancePlanner phase, MaintainNodes task) {
-    return state.with(
-        state.ledger().with(state.ledger().operations().with(phase.operation().withTask(task))));
-  }
-
-  private void finish(MaintenancePlanner phase, Operation.State result, String message)
-      throws InterruptedException {
-    commit(
-        phase,
-        state -> state.withFinished(phase.operation(), result, message, context.clock().instant()));
-  }
-
-  /**
-   * Does nothing if the operation has changed since the pass, for example because it was canceled.
-   */
-  private void commit(MaintenancePlanner phase, UnaryOperator<ClusterState> change)
-      throws InterruptedException {
-    context.change(
+    running.enter(
+        task.at(next, phase.bootId()),
         state ->
             new StateChangeRequest.Proposal.Accepted(
-                state.ledger().operations().all().contains(phase.operation())
-                    ? change.apply(state)
-                    : state));
+                BackupService.enqueue(
+                    state,
+                    next == Phase.MIGRATE ? backups(state) : List.of(),
+                    running.operation().requestedBy(),
+                    context.clock().instant())));
   }
 }

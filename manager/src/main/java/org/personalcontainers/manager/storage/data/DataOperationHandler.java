@@ -1,9 +1,7 @@
 package org.personalcontainers.manager.storage.data;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StorageKind;
@@ -12,10 +10,11 @@ import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.manager.control.operation.OperationHandler;
+import org.personalcontainers.manager.control.operation.RunningOperation;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -25,45 +24,31 @@ import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.VerificationRecord;
 import org.personalcontainers.manager.workload.stack.VolumePins;
+import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
  * Ends the operations that have moved or deleted data. Their last change is to the stacks'
  * documents, which the planner cannot write. The operation ends in the same commit, so the next
  * leader can repeat an attempt.
  */
-public record DataOperationController(ApiContext context) {
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
-
-  /** Starts a controller on its own thread. */
-  public static PeriodicTask start(ApiContext context, Consumer<String> log) {
-    return new PeriodicTask("finish volume operations", RETRY_DELAY, log)
-        .repeat(
-            Duration.ZERO,
-            Duration.ZERO,
-            () -> {
-              long changes = context.cluster().changes();
-              new DataOperationController(context).runPass();
-              context.cluster().awaitChange(changes, Duration.ofMinutes(10));
-            });
+public record DataOperationHandler(ApiContext context)
+    implements OperationHandler<OperationTask.DataTask> {
+  @Override
+  public Class<OperationTask.DataTask> type() {
+    return OperationTask.DataTask.class;
   }
 
-  /** Does nothing unless this manager is the leader. */
-  public void runPass() throws InterruptedException {
-    if (context.cluster().lastPass().isPresent()) {
-      for (Operation operation : context.state().ledger().operations().running()) {
-        if (operation.task() instanceof OperationTask.DataTask task
-            && task.phase() == OperationTask.DataTask.Phase.COMMITTING) {
-          context.changeReadingStore(state -> commit(state, operation, task));
-        }
-      }
+  @Override
+  public Wait advance(RunningOperation running, OperationTask.DataTask task)
+      throws InterruptedException {
+    if (task.phase() == OperationTask.DataTask.Phase.COMMITTING) {
+      running.commit(state -> commit(state, running.operation(), task));
     }
+    return Wait.WORK;
   }
 
   /** Runs on the reconciler thread, and therefore must not throw. */
   private Proposal commit(ClusterState state, Operation operation, OperationTask.DataTask task) {
-    if (!state.ledger().operations().isRunning(operation.id())) {
-      return new Proposal.Accepted(state);
-    }
     try {
       return switch (task) {
         case OperationTask.MoveData move -> switchStack(state, operation, move);
