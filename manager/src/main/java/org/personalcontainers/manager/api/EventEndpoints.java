@@ -4,21 +4,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.personalcontainers.core.api.AlertList;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventList;
-import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
-import org.personalcontainers.manager.monitoring.alerts.AlertService;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.events.EventStream;
 import org.personalcontainers.transport.http.ServerResponse;
 
-/** Endpoints for the event log and the alerts. */
+/** Endpoints for the event log. */
 final class EventEndpoints {
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(3);
 
@@ -26,23 +23,18 @@ final class EventEndpoints {
   private static final int MAX_STREAMS_PER_USER = 4;
 
   private final ApiContext context;
-  private final AlertService alerts;
+
   private final StreamLimiter limiter =
       new StreamLimiter("event", MAX_STREAMS_PER_USER, Integer.MAX_VALUE);
 
   EventEndpoints(ApiContext context) {
     this.context = context;
-    this.alerts = new AlertService(context);
   }
 
   List<ApiRoute> all() {
     return List.of(
         ApiRoute.of(ApiEndpoints.LIST_EVENTS, this::list),
-        new ApiRoute(ApiEndpoints.STREAM_EVENTS, this::stream),
-        ApiRoute.of(ApiEndpoints.LIST_ALERTS, _ -> alerts.list()),
-        ApiRoute.of(ApiEndpoints.TEST_ALERTS, alerts::test),
-        ApiRoute.of(ApiEndpoints.MUTE_ALERT, this::mute),
-        ApiRoute.of(ApiEndpoints.UNMUTE_ALERT, this::unmute));
+        new ApiRoute(ApiEndpoints.STREAM_EVENTS, this::stream));
   }
 
   private EventList list(ApiRequest apiRequest) throws InterruptedException {
@@ -96,14 +88,5 @@ final class EventEndpoints {
       throw ApiException.badRequest(
           "invalid header \"Last-Event-ID\": " + e.getMessage(), "send the ID of an event");
     }
-  }
-
-  private AlertList.Mute mute(ApiRequest request, AlertList.MuteRequest body) {
-    return alerts.mute(request.path(ApiParameters.FINDING_CODE), body, request);
-  }
-
-  private NoBody unmute(ApiRequest request) {
-    alerts.unmute(request.path(ApiParameters.FINDING_CODE), request);
-    return NoBody.INSTANCE;
   }
 }

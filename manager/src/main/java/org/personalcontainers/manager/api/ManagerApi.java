@@ -32,6 +32,7 @@ import org.personalcontainers.manager.control.reconciler.ReconcileTracer;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.state.ClusterAccess;
+import org.personalcontainers.manager.monitoring.alerts.AlertService;
 import org.personalcontainers.manager.monitoring.doctor.ClusterDoctor;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
@@ -110,6 +111,8 @@ public final class ManagerApi implements RequestHandler {
                 context, health, dependencies.usage(), dependencies.tracer(), dependencies.self())
             .all());
     routes.addAll(new EventEndpoints(context).all());
+    routes.addAll(new AlertEndpoints(new AlertService(context)).all());
+    routes.addAll(new UsageEndpoints(context, dependencies.usage()).all());
     routes.addAll(new OperationEndpoints(context).all());
     routes.addAll(new BackupEndpoints(context).all());
     routes.addAll(
@@ -135,9 +138,12 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new DeployFormEndpoints(context, stacks).all());
     routes.addAll(new StackLogEndpoints(context).all());
     StackTaskLookup tasks = new StackTaskLookup(context);
-    routes.addAll(new WorkloadEndpoints(context, tasks).all());
+    routes.addAll(new TaskEndpoints(tasks).all());
+    routes.addAll(new ImageEndpoints(context).all());
+    routes.addAll(new RegistryEndpoints(context).all());
+    routes.addAll(new JobEndpoints(context).all());
     ExecRelay exec = new ExecRelay(context, tasks, new UserAuthenticator(users)::refresh);
-    routes.addAll(WorkloadEndpoints.exec(exec));
+    routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(OperationEndpoints.healing(context));
     routes.addAll(new SecretEndpoints(context).all());

@@ -11,11 +11,9 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.api.ClusterInfo;
 import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NetworkList;
 import org.personalcontainers.core.api.NodeSafety;
-import org.personalcontainers.core.api.RecentUsage;
 import org.personalcontainers.core.api.VolumeList;
 import org.personalcontainers.core.api.VolumeStatusList;
 import org.personalcontainers.core.health.EventSubject;
@@ -49,7 +47,7 @@ import org.personalcontainers.manager.workload.stack.NamedVolumeView;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 
 /**
- * Endpoints for status, resource usage and approvals.
+ * Endpoints for the status and the approvals.
  *
  * @param self this manager's node
  */
@@ -79,11 +77,7 @@ record StatusEndpoints(
         ApiRoute.of(ApiEndpoints.LIST_VOLUMES, this::volumes),
         ApiRoute.of(ApiEndpoints.GET_VOLUME_STATUS, this::volumeStatus),
         ApiRoute.of(ApiEndpoints.GET_TRACE, _ -> tracer.trace()),
-        ApiRoute.of(ApiEndpoints.CHECK_NODE_SAFETY, this::nodeSafety),
-        ApiRoute.of(ApiEndpoints.GET_USAGE, this::currentUsage),
-        ApiRoute.of(ApiEndpoints.GET_RECENT_USAGE, this::lastHour),
-        ApiRoute.of(ApiEndpoints.GET_NODE_USAGE, this::nodeHistory),
-        ApiRoute.of(ApiEndpoints.GET_SERVICE_USAGE, this::serviceHistory));
+        ApiRoute.of(ApiEndpoints.CHECK_NODE_SAFETY, this::nodeSafety));
   }
 
   private ClusterInfo clusterInfo(ApiRequest apiRequest) {
@@ -272,28 +266,5 @@ record StatusEndpoints(
         new StatusView(context.cluster(), self).of(snapshot, context.leader(self));
     return new NodeSafetyView(context, new StackTaskLookup(context))
         .of(request.path(ApiParameters.NODE), snapshot.input(), status.managers());
-  }
-
-  private ClusterUsage currentUsage(ApiRequest apiRequest) throws InterruptedException {
-    context.state(); // Fails if there is no cluster.
-    return usage.current();
-  }
-
-  private RecentUsage lastHour(ApiRequest apiRequest) throws InterruptedException {
-    usage.ensureHistory();
-    return usage.lastHour(context.state().spec().nodes().keySet());
-  }
-
-  private ClusterUsage.History nodeHistory(ApiRequest apiRequest) throws InterruptedException {
-    NodeName node = apiRequest.path(ApiParameters.NODE);
-    if (!context.state().spec().nodes().containsKey(node)) {
-      throw ApiException.notFound("no such node: \"" + node + "\"", ApiParameters.NODE.remedy());
-    }
-    usage.ensureHistory();
-    return usage.history(node);
-  }
-
-  private ClusterUsage.History serviceHistory(ApiRequest apiRequest) {
-    return usage.history(apiRequest.path(ApiParameters.SWARM_SERVICE));
   }
 }

@@ -11,7 +11,7 @@ final class HealthChecks {
   private static final List<HealthCheck> ALL =
       List.of(
           // Quorum and identity
-          ManagerHealthCheck::checkRevoked,
+          new RevokedManagerHealthCheck(),
           new QuorumHealthCheck(),
           new IdentityHealthCheck(),
 
@@ -30,7 +30,7 @@ final class HealthChecks {
           new HostConfigurationHealthCheck(),
 
           // Managers
-          ManagerHealthCheck::checkLeaderConnection,
+          new LeaderConnectionHealthCheck(),
           new ManagerHealthCheck(),
           new VersionHealthCheck(),
 

@@ -6,7 +6,6 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.monitoring.status.LeaderProblems.ManagerProblem;
 
@@ -86,44 +85,5 @@ final class ManagerHealthCheck implements HealthCheck {
         rebuild
             + "Look for disk errors with journalctl -k. To clear this finding, run on %s: sudo rm -r %s"
                 .formatted(node, DAMAGED));
-  }
-
-  /** Reports that this manager is cut off from a leader that other managers still follow. */
-  static void checkLeaderConnection(HealthInput input, FindingCollector findings) {
-    Optional<NodeName> leader =
-        QuorumHealthCheck.leaderOfOthers(input).filter(_ -> input.status().leader().isEmpty());
-    if (leader.isEmpty()) {
-      return;
-    }
-    findings.markOutageExplained(leader.get());
-    if (!findings.has(FindingCode.PORT_BLOCKED, FindingCode.NETWORK_PARTITION)
-        && !findings.has(EventSubject.node(input.self()), FindingCode.DISK_FULL)) {
-      findings.warning(
-          FindingCode.MANAGER_UNREACHABLE,
-          EventSubject.node(input.self()),
-          "The manager on %s has no connection to the leader on %s, and shows only what it can observe itself."
-              .formatted(input.self(), leader.get()),
-          "Check the network and TCP port 7673 between the two nodes. For the leader's status, run on %s: pcctl cluster status"
-              .formatted(leader.get()));
-    }
-  }
-
-  /** Reports that an agent rejects this manager, as after a recovery without this node. */
-  static void checkRevoked(HealthInput input, FindingCollector findings) {
-    var observations = input.cluster().observations();
-    observations.forEach(
-        (node, observation) -> {
-          if (observation instanceof Observation.Unreachable(_, _, var identity)
-              && identity.orElse(null) instanceof Observation.IdentityProblem.ManagerRevoked) {
-            findings.markOutageExplained(node);
-            findings.critical(
-                FindingCode.MANAGER_REVOKED,
-                EventSubject.CLUSTER,
-                "Node %s has revoked the key of the manager on %s, so the cluster continues without %s. Changes and files written here do not reach it."
-                    .formatted(node, input.self(), input.self()),
-                "Check with pcctl cluster status on %s. Then power off or reset each node that it does not list; see \"An old node returns\" in docs/guides/disaster-recovery.md"
-                    .formatted(node));
-          }
-        });
   }
 }

@@ -1,0 +1,28 @@
+package org.personalcontainers.manager.api;
+
+import java.util.List;
+import org.personalcontainers.core.api.AlertList;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.manager.monitoring.alerts.AlertService;
+
+/** Endpoints for alerts. */
+record AlertEndpoints(AlertService alerts) {
+  List<ApiRoute> all() {
+    return List.of(
+        ApiRoute.of(ApiEndpoints.LIST_ALERTS, _ -> alerts.list()),
+        ApiRoute.of(ApiEndpoints.TEST_ALERTS, alerts::test),
+        ApiRoute.of(ApiEndpoints.MUTE_ALERT, this::mute),
+        ApiRoute.of(ApiEndpoints.UNMUTE_ALERT, this::unmute));
+  }
+
+  private AlertList.Mute mute(ApiRequest request, AlertList.MuteRequest body) {
+    return alerts.mute(request.path(ApiParameters.FINDING_CODE), body, request);
+  }
+
+  private NoBody unmute(ApiRequest request) {
+    alerts.unmute(request.path(ApiParameters.FINDING_CODE), request);
+    return NoBody.INSTANCE;
+  }
+}
