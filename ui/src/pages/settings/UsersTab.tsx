@@ -202,7 +202,10 @@ export function UsersTab() {
             <ActionButton needs="viewer" action={() => setPassword(me.name)}>
               Set password
             </ActionButton>
-            <ActionButton needs="viewer" action={() => (me.hasTotp ? disableTotp : enableTotp)(me.name)}>
+            <ActionButton
+              needs="viewer"
+              action={() => (me.hasTotp ? disableTotp(me.name, true) : enableTotp(me.name))}
+            >
               Turn {me.hasTotp ? "off" : "on"} one-time codes
             </ActionButton>
           </>

@@ -41,11 +41,16 @@ export function enableTotp(user: string): Action {
   };
 }
 
-export const disableTotp = (user: string): Action => ({
+export const disableTotp = (user: string, isOwn = false): Action => ({
   title: `Turn off one-time codes for ${user}`,
   confirm: "Turn off",
   loses: "The password alone is then enough to log in.",
-  command: () => pcctl("user totp", user, "--off"),
-  run: () =>
-    api.DELETE("/v1/users/{user}/totp", { params: { path: { user } } }).then(() => "One-time codes are off."),
+  fields: isOwn
+    ? [{ name: "code", label: "Code from the app", required: true, autocomplete: "one-time-code" }]
+    : [],
+  command: () => pcctl("user totp", user, "--off", isOwn && "--code", isOwn && "CODE"),
+  run: ({ code }) =>
+    api
+      .DELETE("/v1/users/{user}/totp", { params: { path: { user }, query: { code } } })
+      .then(() => "One-time codes are off."),
 });

@@ -27,6 +27,7 @@ import org.personalcontainers.core.api.UserRole;
 /** The {@code pcctl user} command group. */
 public final class UserCommands {
   private static final String STDIN = "--password-stdin";
+  private static final String CODE = "--code";
   private static final String OFF = "--off";
 
   private UserCommands() {}
@@ -221,7 +222,8 @@ public final class UserCommands {
             login with the password also needs a code. Certificates, tokens and login links do not.
             """)
         .examples("pcctl user totp anna", "pcctl user totp anna --off")
-        .flag("Turn the codes off, for example after the device was lost", OFF)
+        .flag("Turn the codes off; for a lost device, run it as root on a manager", OFF)
+        .option("CODE", "A current code, which you need to turn off your own", CODE)
         .add(CliOptions.dryRun())
         .argument("NAME", "User name")
         .runs(UserCommands::totp);
@@ -232,7 +234,8 @@ public final class UserCommands {
     boolean off = cli.isSet(OFF);
     var disable = ApiEndpoints.DISABLE_TOTP.with(ApiParameters.USER, name);
     // The dry run finds an unknown user before the prompt.
-    cli.sendOrPreview(off ? disable : disable.dryRun());
+    cli.sendOrPreview(
+        off ? disable.withOptional(ApiParameters.TOTP_CODE, cli.option(CODE)) : disable.dryRun());
     if (!off && !cli.isDryRun()) {
       String secret =
           new SecureRandom()

@@ -1026,7 +1026,7 @@ public final class ApiEndpoints {
               "/v1/users/{user}/totp",
               "Turn off one-time codes; only an admin can name another user")
           .role(VIEWER)
-          .parameters(USER, DRY_RUN)
+          .parameters(USER, ApiParameters.TOTP_CODE, DRY_RUN)
           .returns(NoBody.class);
   public static final ApiEndpoint<UserList.PasswordChange, NoBody> SET_PASSWORD =
       declare(

@@ -181,6 +181,10 @@ public final class ApiParameters {
   public static final ApiParameter<Boolean> COVERAGE =
       new ApiParameter<>(
           "coverage", Boolean.class, "Also list the data that is and is not backed up");
+  public static final ApiParameter<String> TOTP_CODE =
+      new ApiParameter<>(
+          "code", String.class, "A current one-time code; required to turn off one's own");
+
   public static final ApiParameter<Boolean> NO_BACKUP =
       new ApiParameter<>("no_backup", Boolean.class, "Do not back up the stack's data first");
 

@@ -216,26 +216,15 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
     if (!passwords.verify(request.name(), origin, request.password(), stored)) {
       throw wrongPassword();
     }
+    new TotpCheck(users).require(request.name(), request.totp(), ErrorCode.TOTP_REQUIRED);
     return issue(
         request.name(),
         (user, hash) -> {
           if (!user.password().equals(stored)) {
             throw wrongPassword();
           }
-          Optional<Totp> used =
-              user.totp()
-                  .map(
-                      key ->
-                          key.accept(request.totp().orElse(""), users.now())
-                              .orElseThrow(
-                                  () ->
-                                      new UserRequestException(
-                                          ErrorCode.TOTP_REQUIRED,
-                                          request.totp().isEmpty()
-                                              ? "a one-time code is required"
-                                              : "the one-time code is wrong or was already used",
-                                          "enter the current code of your authenticator app")));
-          return withSession(user.withTotp(used), hash, false);
+
+          return withSession(user, hash, false);
         });
   }
 

@@ -212,12 +212,20 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
     users.update(name, user -> user.withPassword(hash, caller.credential()));
   }
 
-  /** Turns one-time codes on or off, and ends the user's other sessions. */
-  public void setTotp(Caller caller, UserName name, Optional<UserList.TotpSetup> setup) {
+  /**
+   * Turns one-time codes on or off, and ends the user's other sessions.
+   *
+   * @param code a code of the current key; only an admin who changes another user needs none
+   */
+  public void setTotp(
+      Caller caller, UserName name, Optional<UserList.TotpSetup> setup, Optional<String> code) {
     if (!caller.user().equals(Optional.of(name))) {
       caller.require(UserRole.ADMIN, "changing the one-time codes of another user");
     }
     rejectToken(caller, "change one-time codes");
+    if (caller.user().equals(Optional.of(name))) {
+      new TotpCheck(users).require(name, code, ErrorCode.FORBIDDEN);
+    }
     Optional<Totp> key =
         setup.map(
             it ->

@@ -149,7 +149,11 @@ record UserEndpoints(
 
   private NoBody setTotp(ApiRequest request, Optional<UserList.TotpSetup> setup) {
     UserName name = request.path(ApiParameters.USER);
-    users(request).setTotp(request.caller(), name, setup);
+    if (request.isDryRun() && request.query(ApiParameters.TOTP_CODE).isPresent()) {
+      throw ApiException.badRequest(
+          "a dry run cannot check a one-time code, because it stores no failure", "omit dry_run");
+    }
+    users(request).setTotp(request.caller(), name, setup, request.query(ApiParameters.TOTP_CODE));
     recordEvent(
         request,
         EventType.USER_TOTP_CHANGED,
