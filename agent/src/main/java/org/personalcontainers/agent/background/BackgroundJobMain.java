@@ -18,7 +18,6 @@ import org.personalcontainers.agent.system.JobFiles;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
-import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
@@ -168,8 +167,10 @@ public final class BackgroundJobMain implements JobContext {
     static String run(JobFiles files, JobId id, JobContext context)
         throws IOException, InterruptedException {
       return switch (files.input(id)) {
-        case BackgroundJob.Backup(BackupJob job) ->
-            new BackupJobs(context, id, files.access(id)).run(job).encode();
+        case BackgroundJob.Backup backup ->
+            new BackupJobs(context, id, files.access(id), Path.of(JobFiles.scratch(id, backup)))
+                .run(backup.job())
+                .encode();
         case BackgroundJob.UnmountVolume unmount -> {
           new MountRemover(Path.of("/"), context.runner()).remove(unmount.sources());
           yield "";

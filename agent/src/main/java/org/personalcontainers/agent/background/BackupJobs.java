@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.backup.Restic;
 import org.personalcontainers.agent.backup.ResticSnapshot;
@@ -49,11 +50,21 @@ final class BackupJobs {
 
   private static final int SAMPLE_FILES = 500;
 
+  private static final String PREPARE_PLACE =
+"""
+[ -e "$0" ] || [ -L "$0" ] || { echo the backup does not have it >&2; exit 1; }
+set -e; find "$0" -type f,d -exec sync {} +; mkdir -p "$(dirname "$1")"
+""";
+
   private static final String PLACE_FILE =
-      """
-      mkdir -p "$(dirname "$1")" && rm -rf "$1$2" && cp -aT "$0" "$1$2" && sync "$1$2" &&
-      if [ -e "$1" ] || [ -L "$1" ]; then printf %s "$2"; else mv -T "$1$2" "$1"; fi
-      """;
+      PREPARE_PLACE
+          +
+"""
+if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s "$2"; else mv -T "$0" "$1"; fi
+""";
+
+  private static final String REPLACE_FILE =
+      PREPARE_PLACE + "rm -f \"$1\"-wal \"$1\"-shm; mv -T \"$0\" \"$1\"";
 
   private final JobContext context;
   private final JobId id;
@@ -63,32 +74,42 @@ final class BackupJobs {
   private final Restic restic;
 
   /** Deletes the scratch space that a power cut has left, also that of this job. */
-  BackupJobs(JobContext context, JobId id, RepositoryAccess access) throws IOException {
+  BackupJobs(JobContext context, JobId id, RepositoryAccess access, Path directory)
+      throws IOException {
     this.context = context;
     this.id = id;
     this.host = access.host();
     this.data = new DataJobs(context);
-    for (String name :
-        Objects.requireNonNullElse(new File(JobFiles.SCRATCH).list(), new String[0])) {
-      if (JobFiles.parse(name)
+    Path parent = Restic.createPrivateDirectory(Objects.requireNonNull(directory.getParent()));
+    for (File left : Objects.requireNonNull(parent.toFile().listFiles())) {
+      if (JobFiles.parse(left.getName())
           .filter(other -> !other.equals(id) && Files.exists(Path.of(SystemdJobs.unitFile(other))))
           .isEmpty()) {
         context.run(
-            "sh",
-            "-c",
-            "rm -rf --one-file-system \"$0\" 2>/dev/null; true",
-            JobFiles.SCRATCH + name);
+            "sh", "-c", "rm -rf --one-file-system \"$0\" 2>/dev/null; true", left.toString());
       }
     }
-    this.scratch = Restic.createPrivateDirectory(Path.of(JobFiles.scratch(id)));
+    this.scratch = Restic.createPrivateDirectory(directory).toRealPath();
     this.restic =
-        new Restic(access, Path.of(JobFiles.secrets(id)), scratch, List.of(), Optional.empty());
+        new Restic(
+            access,
+            Path.of(JobFiles.secrets(id)),
+            Files.createDirectories(scratch.resolve("tmp")),
+            List.of(),
+            Optional.empty());
   }
 
   BackupResult run(BackupJob job) throws IOException, InterruptedException {
     return switch (job) {
       case BackupJob.SavePart save ->
-          new BackupResult.Saved(new PartSaver(context, restic, id, save).save());
+          new BackupResult.Saved(
+              new PartSaver(
+                      context,
+                      restic,
+                      new DatabaseContainer(context, restic, id, scratch),
+                      scratch,
+                      save)
+                  .save());
       case BackupJob.SaveManifest save -> new BackupResult.Completed(saveManifest(save));
       case BackupJob.CheckRestore(var parts, boolean isNew) -> check(parts, isNew);
       case BackupJob.RestorePart restore -> restore(restore);
@@ -115,7 +136,7 @@ final class BackupJobs {
     }
     String snapshot =
         restic
-            .backup(directory, ResticSnapshot.tags(job, parts), List.of("--force", "."))
+            .backup(directory, ResticSnapshot.tags(job, parts), List.of("--force", "."), _ -> {})
             .path("snapshot_id")
             .asText();
     requireSnapshots(
@@ -146,7 +167,7 @@ final class BackupJobs {
   }
 
   private void requireSnapshots(Stream<String> ids) throws IOException {
-    List<String> found = restic.snapshots().stream().map(ResticSnapshot::id).toList();
+    List<String> found = restic.snapshotIds();
     Optional<String> missing = ids.filter(snapshot -> !found.contains(snapshot)).findFirst();
     if (missing.isPresent()) {
       throw new IOException("snapshot " + missing.get() + " is not in the repository");
@@ -203,13 +224,13 @@ final class BackupJobs {
     }
     if (saved.attributes().isEmpty()) {
       Path file = data.directory(location);
-      Path restored = restoreToScratch(saved, "");
-      context.run(
-          "sh",
-          "-c",
-          "mkdir -p \"$(dirname \"$1\")\" && rm -f \"$1\" \"$1\"-wal \"$1\"-shm && cp -aT \"$0\" \"$1\"",
-          restored.toString(),
-          file.toString());
+      place(
+          saved,
+          "",
+          file,
+          DataJobs.nearestExisting(Objects.requireNonNull(file.getParent())),
+          REPLACE_FILE,
+          "");
     } else {
       Path directory = data.create(location);
       if (saved.part().dump().isPresent()) {
@@ -220,9 +241,9 @@ final class BackupJobs {
         if (job.deletes() && isEmpty(saved)) {
           List<String> rsync = new ArrayList<>(List.of("rsync", "--recursive"));
           rsync.addAll(options);
-          rsync.addAll(
-              List.of(Files.createDirectories(scratch.resolve("empty")) + "/", directory + "/"));
-          context.run(rsync.toArray(String[]::new));
+          // In the sandbox, /tmp is empty.
+          rsync.addAll(List.of("/tmp/", directory + "/"));
+          context.run(Sandbox.writing(directory).command(rsync.toArray(String[]::new)));
         }
         restoreTree(saved.snapshot().orElseThrow() + ":" + saved.path(), directory, options);
         setAttributes(saved, directory);
@@ -253,64 +274,95 @@ final class BackupJobs {
 
   private void load(SavedPart saved, Path directory, String limit)
       throws IOException, InterruptedException {
-    DatabaseContainer database = new DatabaseContainer(context, restic, id);
+    DatabaseContainer database = new DatabaseContainer(context, restic, id, scratch);
     DatabaseContainer.Template template = database.prepare(saved);
     // The container of an interrupted job exists, and is stopped.
     context.run(
-        "sh",
-        "-c",
-        "docker rm --force --volumes \"$0\" 2>/dev/null; find \"$1\" -mindepth 1 -delete",
-        JobFiles.name(id),
-        directory.toString());
+        "sh", "-c", "docker rm --force --volumes \"$0\" 2>/dev/null; true", JobFiles.name(id));
+    context.run(
+        Sandbox.writing(directory)
+            .command("find", directory.toString(), "-mindepth", "1", "-delete"));
     setAttributes(saved, directory);
     database.load(saved, template, directory, limit);
   }
 
-  private static void setAttributes(SavedPart saved, Path directory) throws IOException {
+  private void setAttributes(SavedPart saved, Path directory) throws IOException {
     SavedPart.Attributes attributes = saved.attributes().orElseThrow();
-    Files.setAttribute(directory, "unix:uid", attributes.uid());
-    Files.setAttribute(directory, "unix:gid", attributes.gid());
-    Files.setAttribute(directory, "unix:mode", attributes.mode());
+    context.run(
+        Sandbox.writing(directory)
+            .command(
+                "sh",
+                "-c",
+                "chown \"$1\" \"$0\" && chmod \"$2\" \"$0\"",
+                directory.toString(),
+                "+"
+                    + Integer.toUnsignedString(attributes.uid())
+                    + ":+"
+                    + Integer.toUnsignedString(attributes.gid()),
+                "%05o".formatted(attributes.mode())));
   }
 
   private void restoreTree(String snapshot, Path target, List<String> options) throws IOException {
     List<String> arguments =
         new ArrayList<>(List.of("restore", "--no-lock", snapshot, "--target=" + target));
     arguments.addAll(options);
-    restic.json(
-        Path.of("/"),
-        arguments,
-        status ->
-            context.progress(
-                status.path("bytes_restored").asLong(), status.path("total_bytes").asLong()));
+    Sandbox.writing(target)
+        .confine(restic)
+        .json(
+            Path.of("/"),
+            arguments,
+            status ->
+                context.progress(
+                    status.path("bytes_restored").asLong(), status.path("total_bytes").asLong()));
   }
 
-  /** Returns the restored file or directory. */
-  private Path restoreToScratch(SavedPart saved, String path) throws IOException {
-    Path root = scratch.resolve("files");
-    for (String snapshot : saved.snapshots()) {
-      restoreTree(snapshot, root, List.of("--include=" + Restic.literal(saved.path() + path)));
+  /**
+   * Restores a path into a temporary directory on the target's file system, and moves it with a
+   * script. Returns the output of that script.
+   */
+  private String place(
+      SavedPart saved, String path, Path target, Path writable, String script, String suffix)
+      throws IOException {
+    Sandbox sandbox = Sandbox.writing(writable);
+    Path temporary = writable.resolve(".restoring-" + id.operation());
+    context.run(sandbox.command("mkdir", "-p", "-m", "700", temporary.toString()));
+    try {
+      for (String snapshot : saved.snapshots()) {
+        restoreTree(
+            snapshot, temporary, List.of("--include=" + Restic.literal(saved.path() + path)));
+      }
+      return context.run(
+          sandbox.command(
+              "sh", "-c", script, temporary + saved.path() + path, target.toString(), suffix));
+    } finally {
+      context.run(sandbox.command("rm", "-rf", temporary.toString()));
     }
-    Path restored = DataJobs.withoutLinks(root, Path.of(root + saved.path() + path));
-    if (Files.notExists(restored)) {
-      throw new IOException("the backup does not have it");
-    }
-    return restored;
   }
 
   private String restorePath(BackupJob.RestorePath job) throws IOException {
-    Path base = data.directory(job.target().location().orElseThrow());
+    DataLocation location = job.target().location().orElseThrow();
+    Path base = data.directory(location);
     Path target = DataJobs.withoutLinks(base, Path.of(base + job.path()));
-    Path restored = restoreToScratch(job.saved(), job.path());
     Path writable =
         DataJobs.nearestExisting(
             job.path().isEmpty() ? Objects.requireNonNull(base.getParent()) : base);
+    AtomicLong bytes = new AtomicLong();
+    for (String snapshot : job.saved().snapshots()) {
+      restic.json(
+          Path.of("/"),
+          List.of("ls", "--no-lock", "--recursive", snapshot, job.saved().path() + job.path()),
+          node -> bytes.addAndGet(node.path("size").asLong()));
+    }
+    // A block volume grows while it is written.
+    DataJobs.requireSpace(
+        location instanceof DataLocation.Block
+            ? Path.of(BlockVolumeName.STORE_MOUNT.value())
+            : writable,
+        bytes.get(),
+        job.target().name() + job.path());
     return job.target().name()
         + job.path()
-        + context.run(
-            new Sandbox(List.of(scratch, writable))
-                .command(
-                    "sh", "-c", PLACE_FILE, restored.toString(), target.toString(), job.suffix()));
+        + place(job.saved(), job.path(), target, writable, PLACE_FILE, job.suffix());
   }
 
   /** Returns whether everything was restored. The cache would hide damage in the repository. */
@@ -404,7 +456,7 @@ final class BackupJobs {
     for (Path file : databases) {
       List<String> check =
           List.of(
-              new Sandbox(List.of(root))
+              Sandbox.writing(root)
                   .command(
                       "sqlite3",
                       "-batch",

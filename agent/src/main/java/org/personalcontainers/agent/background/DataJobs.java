@@ -4,16 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
+import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.DataLocation;
@@ -50,7 +53,10 @@ final class DataJobs {
 
   /** The exit code is 1 if a running service deletes a file at the same time. */
   long du(String unit, Path directory) throws IOException {
-    List<String> argv = List.of("du", "--summarize", unit, directory.toString());
+    List<String> argv =
+        List.of(
+            Sandbox.reading(directoryOf(directory))
+                .command("du", "--summarize", unit, directory.toString()));
     if (context.runner().run(Duration.ofDays(1), argv) instanceof Exited exited
         && exited.stdout().contains("\t")) {
       return Long.parseLong(exited.stdout().substring(0, exited.stdout().indexOf('\t')));
@@ -133,7 +139,9 @@ final class DataJobs {
     }
     Path directory = directory(location);
     if (location instanceof DataLocation.Shared) {
-      Files.createDirectories(directory);
+      context.run(
+          Sandbox.writing(directoryOf(nearestExisting(directory)))
+              .command("mkdir", "-p", directory.toString()));
     }
     requireDirectory(directory);
     return directory;
@@ -143,7 +151,9 @@ final class DataJobs {
     String directory = directory(location).toString();
     if (location instanceof DataLocation.Shared) {
       // FUSE does not pass the synchronization of a whole file system on to the bricks.
-      context.run("find", directory, "-type", "f,d", "-exec", "sync", "{}", "+");
+      context.run(
+          Sandbox.writing(directoryOf(Path.of(directory)))
+              .command("find", directory, "-type", "f,d", "-exec", "sync", "{}", "+"));
     } else {
       context.run("sync", "--file-system", directory);
     }
@@ -176,7 +186,9 @@ final class DataJobs {
       }
       case DataLocation.Local local -> deleteVolume(local);
       case DataLocation.Shared shared -> {
-        context.run("rm", "-rf", "--one-file-system", directory(shared).toString());
+        context.run(
+            Sandbox.writing(Path.of(shared.mount().value()).toRealPath())
+                .command("rm", "-rf", "--one-file-system", directory(shared).toString()));
         context.run("sync", nearestExisting(directory(shared)).toString());
       }
     }
@@ -203,7 +215,7 @@ final class DataJobs {
     return switch (location) {
       case DataLocation.Block(var name) -> {
         requireMounted(name.mountPoint());
-        yield Path.of(name.dataDirectory().value());
+        yield realPath(name.mountPoint(), name.dataDirectory());
       }
       case DataLocation.Local(String name, _) -> {
         if (docker.get("/volumes/" + name) instanceof DockerApiResponse.Ok(JsonNode volume)
@@ -211,14 +223,22 @@ final class DataJobs {
                 && volume.path("Options").isEmpty())) {
           throw new IOException("Docker volume " + name + " has a driver or options");
         }
-        yield Path.of(
-            body(docker.get("/info")).path("DockerRootDir").asText(), "volumes", name, "_data");
+        yield Path.of(body(docker.get("/info")).path("DockerRootDir").asText(), "volumes")
+            .toRealPath()
+            .resolve(name, "_data");
       }
       case DataLocation.Shared(var mount, var path) -> {
         requireMounted(mount);
-        yield withoutLinks(Path.of(mount.value()), Path.of(path.value()));
+        yield realPath(mount, path);
       }
     };
+  }
+
+  /** Resolves only the links that lead to the mount point, which an administrator has made. */
+  private static Path realPath(HostPath mount, HostPath path) throws IOException {
+    Path root = Path.of(mount.value()).toRealPath();
+    return withoutLinks(
+        root, root.resolve(Path.of(mount.value()).relativize(Path.of(path.value()))));
   }
 
   /** A container can create a link to any directory of the node. */
@@ -245,6 +265,24 @@ final class DataJobs {
   private static void requireDirectory(Path path) throws IOException {
     if (!Files.isDirectory(path)) {
       throw new IOException(path + " is missing or is not a directory");
+    }
+  }
+
+  /** Returns the directory that a sandbox needs for a mount, which can be a single file. */
+  static Path directoryOf(Path mount) {
+    return Files.isDirectory(mount, LinkOption.NOFOLLOW_LINKS)
+        ? mount
+        : Objects.requireNonNull(mount.getParent());
+  }
+
+  /** Throws unless the reserve stays free on the disk of a directory. */
+  static void requireSpace(Path directory, long bytes, String purpose) throws IOException {
+    long free =
+        Math.max(0, Files.getFileStore(directory).getUsableSpace() - DataUsage.RESERVE_BYTES);
+    if (bytes > free) {
+      throw new IOException(
+          "%s needs %s in %s, but %s are free"
+              .formatted(purpose, ByteSizes.format(bytes), directory, ByteSizes.format(free)));
     }
   }
 
@@ -304,7 +342,7 @@ final class DataJobs {
       List<String> argv = new ArrayList<>(RSYNC);
       argv.addAll(List.of(options));
       argv.addAll(List.of(from + "/", to + "/"));
-      return context.run(argv.toArray(String[]::new));
+      return context.run(Sandbox.reading(from).andWriting(to).command(argv.toArray(String[]::new)));
     }
   }
 }

@@ -28,7 +28,7 @@ import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.process.CommandRunner;
 
 /** Loads a dump with a temporary container that is like the service's, and has no network. */
-record DatabaseContainer(JobContext context, Restic restic, JobId id) {
+record DatabaseContainer(JobContext context, Restic restic, JobId id, Path scratch) {
   /** The name of the {@link Template} in the overlay of a dump. */
   static final String TEMPLATE_FILE = "container.json";
 
@@ -168,7 +168,7 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id) {
     context.run(run.toArray(String[]::new));
     context.includeProcess(inspect("container", name).at("/State/Pid").asLong());
     awaitReady(engine);
-    Path log = Path.of(JobFiles.scratch(id), "load.log");
+    Path log = scratch.resolve("load.log");
     Process loader =
         new ProcessBuilder(within(limit, command(name, engine, "load")))
             .redirectErrorStream(true)
@@ -225,8 +225,7 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id) {
       // The directory of the secrets is in /run, where nothing is executable.
       Path wrapper =
           Files.writeString(
-              Path.of(JobFiles.scratch(id), "postgresql-wrapper"),
-              DatabaseDefaults.postgresqlWrapper());
+              scratch.resolve("postgresql-wrapper"), DatabaseDefaults.postgresqlWrapper());
       Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
       DatabaseDefaults.WRAPPER_PATHS.forEach(
           path -> command.add("--volume=" + wrapper + ":" + path + ":ro"));

@@ -2,60 +2,76 @@ package org.personalcontainers.agent.background;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.personalcontainers.agent.backup.Restic;
 import org.personalcontainers.agent.backup.ResticSnapshot;
-import org.personalcontainers.agent.system.JobFiles;
+import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.process.CommandRunner;
 
 /** Stores one part of a backup, so that its databases are consistent. */
 final class PartSaver {
-  private static final byte[] SQLITE_HEADER =
-      "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
+
   private static final Pattern SQLITE_DAMAGED =
       Pattern.compile("malformed|not a database|unsupported file format");
   private static final Pattern DATABASE_FILE = Pattern.compile("PG_VERSION|ibdata1|WiredTiger");
-  private static final Pattern DATABASE_SETTINGS = Pattern.compile(".*\\.(conf|crt|key|pem)");
+  private static final Pattern DATABASE_SETTINGS =
+      Pattern.compile(".*\\.(conf|crt|key|pem)|\\.my-healthcheck\\.cnf");
+  private static final long MAX_SETTINGS_BYTES = 1 << 20;
   private static final Duration CONTAINER_TIMEOUT = Duration.ofMinutes(2);
 
-  /** A dump that hangs would block all other backups. */
-  private static final String DUMP_TIMEOUT = "2h";
+  /**
+   * A dump can be this many times as large as the database's files, because they are compressed.
+   */
+  private static final int DUMP_FACTOR = 10;
+
+  private static final long MIN_DUMP_LIMIT = 1L << 30;
+
+  /** Passes a dump through, and fails if its command does or if it exceeds a size. */
+  private static final String LIMIT_DUMP =
+"""
+set -o pipefail; message=$1; shift
+"$@" | { head -c "$0"; [ "$(head -c 1 | wc -c)" = 0 ] || { echo "$message" >&2; exit 1; }; }
+""";
+
+  /** SQLite would wait for the writer of a FIFO that has the name of a journal. */
+  private static final String COPY_SQLITE =
+"""
+for file in "$0-journal" "$0-wal" "$0-shm"; do
+  [ ! -e "$file" ] || [ -f "$file" ] || { echo "$file is not a database file" >&2; exit 1; }
+done
+exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --bounding-set=-all,+chown,+dac_override,+fowner \\
+  sqlite3 -batch -bail -init /dev/null -cmd '.timeout 30000' "$0" 'begin; select count(*) from sqlite_master' "$3"
+""";
 
   private static final String STOP_REMEDY = "set the label " + BackupLabels.LABEL + ".stop";
 
   private final JobContext context;
   private final DataJobs data;
   private final Restic restic;
-  private final JobId id;
+  private final DatabaseContainer databases;
   private final BackupJob.SavePart job;
   private final BackupPart part;
   private final Path staging;
@@ -64,14 +80,19 @@ final class PartSaver {
   private long files;
   private long bytes;
 
-  PartSaver(JobContext context, Restic restic, JobId id, BackupJob.SavePart job) {
+  PartSaver(
+      JobContext context,
+      Restic restic,
+      DatabaseContainer databases,
+      Path scratch,
+      BackupJob.SavePart job) {
     this.context = context;
     this.data = new DataJobs(context);
     this.restic = restic;
-    this.id = id;
+    this.databases = databases;
     this.job = job;
     this.part = job.part();
-    this.staging = Path.of(JobFiles.scratch(id), "overlay");
+    this.staging = scratch.resolve("overlay");
     this.excludes = new ArrayList<>(part.excludes());
   }
 
@@ -87,7 +108,6 @@ final class PartSaver {
         }
         return result(Optional.empty(), source);
       }
-      source = Optional.of(source.get().toRealPath());
     }
     JsonNode summary =
         part.dump().isPresent()
@@ -102,7 +122,9 @@ final class PartSaver {
     if (snapshot.isPresent() && source.isPresent()) {
       Map<String, Object> unix =
           Files.readAttributes(
-              data.directory(part.location().orElseThrow()), "unix:uid,gid,mode,isDirectory");
+              data.directory(part.location().orElseThrow()),
+              "unix:uid,gid,mode,isDirectory",
+              LinkOption.NOFOLLOW_LINKS);
       Function<String, Integer> number = name -> (Integer) Objects.requireNonNull(unix.get(name));
       attributes =
           Optional.of(
@@ -112,7 +134,9 @@ final class PartSaver {
     }
     Optional<String> overlay = Optional.empty();
     if (Files.exists(staging)) {
-      overlay = Optional.of(backup(staging, List.of("--force", ".")).path("snapshot_id").asText());
+      overlay =
+          Optional.of(
+              backup(restic, staging, List.of("--force", "."), 0).path("snapshot_id").asText());
     }
     return new SavedPart(
         part,
@@ -128,55 +152,67 @@ final class PartSaver {
             .toList());
   }
 
-  private JsonNode backup(Path directory, List<String> arguments) throws IOException {
-    return restic.backup(directory, ResticSnapshot.tags(job.run(), job.stack()), arguments);
+  /** The total is 0 if it is unknown, or if restic finds it. */
+  private JsonNode backup(Restic program, Path directory, List<String> arguments, long total)
+      throws IOException {
+    return program.backup(
+        directory,
+        ResticSnapshot.tags(job.run(), job.stack()),
+        arguments,
+        status ->
+            context.progress(
+                status.path("bytes_done").asLong(),
+                Math.max(total, status.path("total_bytes").asLong())));
   }
 
   private JsonNode saveFiles(Path source) throws IOException {
-    if (job.live()) {
-      List<Path> databases = new ArrayList<>();
-      walk(
-          source,
-          (file, attributes) -> {
-            if (DATABASE_FILE.matcher(file.getFileName().toString()).matches()) {
-              warnings.add(
-                  "%s has a database that was copied while it ran, and may not start; %s"
-                      .formatted(part.name(), STOP_REMEDY));
-            } else if (isSqlite(file, attributes)) {
-              databases.add(file);
-            }
-          });
-      for (Path database : databases) {
-        copySqlite(source, database);
-      }
-    }
     List<String> arguments = new ArrayList<>();
+    long total = job.live() ? copyDatabases(source) : 0;
+    if (job.live() || !job.first()) {
+      arguments.add("--no-scan");
+    }
     excludes.forEach(
         path -> arguments.add("--exclude=" + Restic.literal(source.resolve(path).toString())));
     arguments.add(source.toString());
-    JsonNode summary = backup(Path.of("/"), arguments);
+    JsonNode summary =
+        backup(
+            Sandbox.reading(DataJobs.directoryOf(source)).confine(restic),
+            Path.of("/"),
+            arguments,
+            total);
     files += summary.path("total_files_processed").asLong();
     bytes += summary.path("total_bytes_processed").asLong();
     return summary;
   }
 
-  /** A database consists of whole pages, so that almost no other file has to be opened. */
-  private static boolean isSqlite(Path file, BasicFileAttributes attributes) {
-    if (attributes.size() == 0 || attributes.size() % 512 != 0) {
-      return false;
+  /** Returns the size of the files that remain. */
+  private long copyDatabases(Path source) throws IOException {
+    FileScanner scanner = new FileScanner(source, part.excludes());
+    Map<Path, Long> candidates = new HashMap<>();
+    AtomicLong total = new AtomicLong();
+    scanner.walk(
+        (file, size) -> {
+          total.addAndGet(size);
+          if (DATABASE_FILE.matcher(file.getFileName().toString()).matches()) {
+            warnings.add(
+                "%s has a database that was copied while it ran, and may not start; %s"
+                    .formatted(part.name(), STOP_REMEDY));
+          } else if (size > 0 && size % 512 == 0) {
+            // A database consists of whole pages, so that almost no other file has to be opened.
+            candidates.put(file, size);
+          }
+        });
+    for (Path database : scanner.sqliteDatabases(candidates.keySet())) {
+      copySqlite(source, database, candidates.getOrDefault(database, 0L));
     }
-    try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-      return Arrays.equals(SQLITE_HEADER, in.readNBytes(SQLITE_HEADER.length));
-    } catch (IOException resticReportsIt) {
-      return false;
-    }
+    return Math.max(0, total.get() - bytes);
   }
 
   /**
    * Copies the pages, which needs none of the app's extensions. The read transaction keeps a writer
    * from restarting the copy.
    */
-  private void copySqlite(Path source, Path database) throws IOException {
+  private void copySqlite(Path source, Path database, long size) throws IOException {
     DataLocation location = part.location().orElseThrow();
     if (data.containers("com.docker.stack.namespace=" + job.stack().orElseThrow()).stream()
             .noneMatch(
@@ -189,6 +225,10 @@ final class PartSaver {
       throw new IOException(
           "the service has left this node, and SQLite can be copied only on its node");
     }
+    DataJobs.requireSpace(Files.createDirectories(staging), size, "the copy of " + database);
+    long space = Files.getFileStore(staging).getUsableSpace() - DataUsage.RESERVE_BYTES;
+    // Even an SD card copies half a mebibyte in a second.
+    long seconds = 60 + (size >> 19);
     Path copy = stage(source, database, "--attributes-only");
     String quoted =
         copy.toString().replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
@@ -196,15 +236,12 @@ final class PartSaver {
       context.run(
           sandbox(source)
               .command(
-                  "sqlite3",
-                  "-batch",
-                  "-bail",
-                  "-init",
-                  "/dev/null",
-                  "-cmd",
-                  ".timeout 30000",
+                  "sh",
+                  "-c",
+                  COPY_SQLITE,
                   database.toString(),
-                  "begin; select count(*) from sqlite_master",
+                  String.valueOf(seconds),
+                  String.valueOf(space),
                   ".backup \"" + quoted + "\""));
     } catch (IOException e) {
       if (!SQLITE_DAMAGED.matcher(String.valueOf(e.getMessage())).find()) {
@@ -237,31 +274,50 @@ final class PartSaver {
   }
 
   private Sandbox sandbox(Path source) throws IOException {
-    return new Sandbox(
-        List.of(
-            Files.isDirectory(source) ? source : Objects.requireNonNull(source.getParent()),
-            Files.createDirectories(staging)));
+    return Sandbox.writing(DataJobs.directoryOf(source))
+        .andWriting(Files.createDirectories(staging));
   }
 
   private JsonNode saveDump(BackupPart.Dump dump, Optional<Path> source)
       throws IOException, InterruptedException {
     String container = awaitContainer(dump.service());
+    List<Path> settings = new ArrayList<>();
+    if (source.isPresent()) {
+      new FileScanner(source.get(), part.excludes())
+          .walk(
+              (file, size) -> {
+                files++;
+                bytes += size;
+                if (size < MAX_SETTINGS_BYTES
+                    && DATABASE_SETTINGS.matcher(file.getFileName().toString()).matches()) {
+                  settings.add(file);
+                }
+              });
+    }
+    // A sparse file must not raise the limit.
+    long limit =
+        MIN_DUMP_LIMIT + (source.isPresent() ? DUMP_FACTOR * data.du("-B1", source.get()) : 0);
+    String tooLarge =
+        "the dump exceeds %s; write a larger one to a volume with a scheduled job"
+            .formatted(ByteSizes.format(limit));
     List<String> arguments =
         new ArrayList<>(
             List.of(
+                "--force",
                 "--stdin-filename=" + part.name(),
                 "--stdin-from-command",
                 "--",
-                "timeout",
-                "--verbose",
-                DUMP_TIMEOUT));
+                "bash",
+                "-c",
+                LIMIT_DUMP,
+                String.valueOf(limit),
+                tooLarge));
     arguments.addAll(
         dump.command().isPresent()
             ? List.of("docker", "exec", container, "sh", "-c", dump.command().get())
             : DatabaseContainer.command(container, dump.engine().orElseThrow(), "dump"));
-    JsonNode summary = backup(Path.of("/"), arguments);
+    JsonNode summary = backup(restic, Path.of("/"), arguments, 0);
     if (source.isPresent()) {
-      List<Path> settings = new ArrayList<>();
       DatabaseEngine engine = dump.engine().orElseThrow();
       // The password of the health check is valid only if the dump has the users.
       boolean hasUsers =
@@ -271,20 +327,10 @@ final class PartSaver {
       if (engine == DatabaseEngine.POSTGRESQL && dump.command().isPresent()) {
         requireDatabases(summary.path("snapshot_id").asText());
       }
-      walk(
-          source.get(),
-          (file, attributes) -> {
-            files++;
-            bytes += attributes.size();
-            if (DATABASE_SETTINGS.matcher(file.getFileName().toString()).matches()
-                || (hasUsers && file.endsWith(".my-healthcheck.cnf"))) {
-              settings.add(file);
-            }
-          });
+      settings.removeIf(file -> !hasUsers && file.endsWith(".my-healthcheck.cnf"));
       Files.createDirectories(Path.of(staging + source.get().toString()));
       Files.write(
-          staging.resolve(DatabaseContainer.TEMPLATE_FILE),
-          new DatabaseContainer(context, restic, id).describe(container, engine));
+          staging.resolve(DatabaseContainer.TEMPLATE_FILE), databases.describe(container, engine));
       for (Path file : settings) {
         stage(source.get(), file, "--force");
       }
@@ -345,33 +391,5 @@ final class PartSaver {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private void walk(Path source, BiConsumer<Path, BasicFileAttributes> visitor) throws IOException {
-    Set<Path> skipped = part.excludes().stream().map(source::resolve).collect(Collectors.toSet());
-    Files.walkFileTree(
-        source,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-            return skipped.contains(directory)
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (attributes.isRegularFile() && !skipped.contains(file)) {
-              visitor.accept(file, attributes);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          // A running service can delete files during the walk.
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 }

@@ -3,29 +3,79 @@ package org.personalcontainers.agent.background;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.personalcontainers.agent.backup.Restic;
 
 /**
- * Runs programs on files that a container controls. The container can replace a directory with a
- * link at any time, and a SQLite journal can name any file, so the programs see nothing else. It
- * can also create device files, so those do not work.
+ * Runs a program on files that a container controls. The container can replace a directory with a
+ * link at any time, and can create devices. The program therefore sees only /usr and the given
+ * paths, and the kernel follows no link and opens no device in the data.
+ *
+ * @param mounts pairs of a mount option and a path
  */
-record Sandbox(List<Path> directories) {
-  /** The new root covers a directory that exists on every node, and only in its own namespace. */
+record Sandbox(List<String> mounts) {
+  /**
+   * The shell enters a directory before it checks its path, so that no link can be swapped in
+   * afterwards. The old root is unmounted, because it would keep detached volumes in use.
+   */
   private static final String SCRIPT =
       """
-      root=/run/personal-containers
-      mount -t tmpfs sandbox $root; cd $root; mkdir usr dev tmp; touch dev/null
-      mount -o bind,ro /usr usr; mount --bind /dev/null dev/null
-      for link in bin lib lib64; do [ ! -L /$link ] || cp -P /$link .; done
-      while [ "$1" != -- ]; do mkdir -p ".$1"; mount -o bind,nodev,nosuid "$1" ".$1"; shift; done
-      shift
-      exec chroot . "$@"
+      root=/run/personal-containers/sandbox
+      mkdir -p $root; mount -t tmpfs sandbox $root; mkdir $root/tmp $root/old; ln -s old/proc $root/proc
+      for link in bin sbin lib lib64; do [ ! -L /$link ] || cp -P /$link $root; done
+      while [ "$1" != -- ]; do
+        if [ -d "$2" ]; then
+          cd -P "$2"; mkdir -p "$root$2"
+          case $1 in *nosymfollow) [ "$(env pwd -P)" = "$2" ] || { echo "$2 has a symbolic link" >&2; exit 1; } ;; esac
+          mount --no-canonicalize -o "bind,$1" . "$root$2"
+        elif [ -e "$2" ]; then
+          case $1 in *nosymfollow) echo "$2 is not a directory" >&2; exit 1 ;; esac
+          mkdir -p "$root${2%/*}"; : > "$root$2"; mount -o "bind,$1" "$2" "$root$2"
+        fi
+        shift 2
+      done
+      shift; cd $root; pivot_root . old; cd /; umount --no-mtab --lazy /old
+      exec "$@"
       """;
+
+  private static final String UNTRUSTED = ",nodev,nosuid,nosymfollow";
+
+  static final Sandbox EMPTY =
+      new Sandbox(List.of("ro", "/usr", "rw", "/dev/null", "rw", "/dev/urandom"));
+
+  /** Returns a sandbox that can read a directory of a container. Its path must have no links. */
+  static Sandbox reading(Path data) {
+    return EMPTY.with("ro" + UNTRUSTED, data);
+  }
+
+  static Sandbox writing(Path data) {
+    return EMPTY.andWriting(data);
+  }
+
+  Sandbox andWriting(Path data) {
+    return with("rw" + UNTRUSTED, data);
+  }
+
+  private Sandbox with(String options, Path path) {
+    return new Sandbox(
+        Stream.concat(mounts.stream(), Stream.of(options, path.toString())).toList());
+  }
+
+  /** Returns a restic that runs here, and also sees what it needs for the repository. */
+  Restic confine(Restic restic) {
+    Sandbox all = this;
+    for (Path path : Restic.SYSTEM_FILES) {
+      all = all.with("ro", path);
+    }
+    for (Path path : restic.writablePaths()) {
+      all = all.with("rw", path);
+    }
+    return restic.withPrefix(List.of(all.command()));
+  }
 
   String[] command(String... program) {
     return Stream.of(
             Stream.of("unshare", "--mount", "sh", "-ec", SCRIPT, "sh"),
-            directories.stream().map(Path::toString),
+            mounts.stream(),
             Stream.of("--"),
             Stream.of(program))
         .flatMap(words -> words)

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -15,8 +16,11 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -41,7 +45,35 @@ public final class Restic {
   /** restic would retry this error of S3 for 15 minutes. Its init command creates the bucket. */
   private static final String NO_BUCKET = "specified bucket does not exist";
 
+  /** What restic, ssh and rclone need to reach a server. None of it is secret. */
+  public static final List<Path> SYSTEM_FILES =
+      Stream.of(
+              "/etc/passwd",
+              "/etc/group",
+              "/etc/hosts",
+              "/etc/resolv.conf",
+              "/etc/nsswitch.conf",
+              "/etc/ssl/certs",
+              "/etc/ca-certificates",
+              "/etc/ssh/ssh_config",
+              "/etc/ssh/ssh_config.d",
+              "/etc/ssh/ssh_known_hosts",
+              "/run/avahi-daemon",
+              "/run/systemd/resolve")
+          .map(Path::of)
+          .toList();
+
+  private static final String SSH_DIRECTORY = "/root/.ssh";
+  private static final int ATTEMPTS = 3;
+  private static final String DAMAGED_SNAPSHOT = "Error loading snapshot";
+  private static final int MAX_SKIPPED = 10_000;
+
   private final RepositoryAccess access;
+  private final Path secrets;
+
+  /** The files that the last command has listed, but did not find when it read them. */
+  private final Set<String> skipped = ConcurrentHashMap.newKeySet();
+
   private final List<String> command;
   private final Map<String, String> environment;
   private final Optional<Duration> timeout;
@@ -78,6 +110,7 @@ public final class Restic {
       throws IOException {
     this.access = access;
     this.timeout = timeout;
+    this.secrets = secrets;
     createPrivateDirectory(secrets);
     environment = new TreeMap<>(access.environment());
     for (String name : RepositoryAccess.FILES) {
@@ -99,6 +132,11 @@ public final class Restic {
     environment.putIfAbsent(
         "RESTIC_CACHE_DIR",
         System.getenv().getOrDefault("RESTIC_CACHE_DIR", "/var/cache/personal-containers/restic"));
+    Files.createDirectories(Path.of(Objects.requireNonNull(environment.get("RESTIC_CACHE_DIR"))));
+    if (access.repository().value().startsWith("sftp:")
+        && Files.notExists(Path.of(SSH_DIRECTORY))) {
+      createPrivateDirectory(Path.of(SSH_DIRECTORY));
+    }
     String key =
         Optional.ofNullable(environment.get(RepositoryAccess.SSH_KEY))
             .map(" -i "::concat)
@@ -106,6 +144,31 @@ public final class Restic {
     String ssh =
         "sftp.args=-oBatchMode=yes -oStrictHostKeyChecking=accept-new -oServerAliveInterval=30";
     command = Stream.concat(prefix.stream(), Stream.of("restic", "--option", ssh + key)).toList();
+  }
+
+  private Restic(Restic base, List<String> prefix) {
+    this.access = base.access;
+    this.secrets = base.secrets;
+    this.environment = base.environment;
+    this.timeout = base.timeout;
+    this.command = Stream.concat(prefix.stream(), base.command.stream()).toList();
+  }
+
+  public Restic withPrefix(List<String> prefix) {
+    return new Restic(this, prefix);
+  }
+
+  /** Returns the directories that restic and ssh write to. */
+  public List<Path> writablePaths() {
+    return Stream.concat(
+            Stream.of(
+                secrets.toString(),
+                environment.get("TMPDIR"),
+                environment.get("RESTIC_CACHE_DIR"),
+                SSH_DIRECTORY),
+            Stream.of(access.repository().value()).filter(_ -> access.repository().isDirectory()))
+        .map(Path::of)
+        .toList();
   }
 
   public static Path createPrivateDirectory(Path directory) throws IOException {
@@ -125,7 +188,8 @@ public final class Restic {
 
   public RepositoryQuery.Found check() throws IOException {
     if (text(List.of("version")).matches("(?s)restic 0\\.([0-9]|1[0-6])\\..*")) {
-      throw new IOException("restic is too old; install version 0.17 or later");
+      throw new IOException(
+          "restic is older than 0.17; for the commands that install a newer one, run: pcctl cluster doctor");
     }
     try {
       String id =
@@ -154,26 +218,72 @@ public final class Restic {
     return all;
   }
 
-  /** Makes a snapshot, and returns restic's summary. */
-  public JsonNode backup(Path directory, List<String> tags, List<String> arguments)
+  /** Returns the IDs of all snapshots, without reading them. */
+  public List<String> snapshotIds() throws IOException {
+    List<String> ids = new ArrayList<>();
+    run(
+        Path.of("/"),
+        List.of("list", "snapshots", "--no-lock"),
+        output ->
+            ids.addAll(new String(output.readAllBytes(), StandardCharsets.UTF_8).lines().toList()));
+    return ids;
+  }
+
+  /**
+   * Makes a snapshot, and returns restic's summary. It lacks no file that still exists, because a
+   * restore would delete that file.
+   *
+   * @param status receives restic's progress
+   */
+  public JsonNode backup(
+      Path directory, List<String> tags, List<String> arguments, Consumer<JsonNode> status)
       throws IOException {
     List<String> all =
-        new ArrayList<>(List.of("--no-scan", "--host", access.host(), "--tag", ResticSnapshot.TAG));
+        new ArrayList<>(
+            List.of(
+                "backup", "--retry-lock=1m", "--host", access.host(), "--tag", ResticSnapshot.TAG));
     tags.forEach(tag -> all.addAll(List.of("--tag", tag)));
     all.addAll(arguments);
-    all.addFirst("backup");
-    List<JsonNode> summaries = new ArrayList<>();
-    json(
-        directory,
-        all,
-        message -> {
-          if (message.has("snapshot_id")) {
-            summaries.add(message);
-          }
-        });
-    return summaries.stream()
-        .findFirst()
-        .orElseThrow(() -> new IOException("restic has saved no snapshot"));
+    for (int attempt = 1; ; attempt++) {
+      skipped.clear();
+      List<JsonNode> summaries = new ArrayList<>();
+      try {
+        json(
+            directory,
+            all,
+            message -> {
+              if (message.has("snapshot_id")) {
+                summaries.add(message);
+              } else if (message.has("percent_done")) {
+                status.accept(message);
+              }
+            });
+      } catch (ResticException e) {
+        // Without a parent, restic reads all files again, but no other snapshot.
+        if (!String.valueOf(e.getMessage()).contains(DAMAGED_SNAPSHOT) || all.contains("--force")) {
+          throw e;
+        }
+        all.add(1, "--force");
+        continue;
+      }
+      Optional<String> missing =
+          skipped.stream()
+              .filter(path -> !Files.notExists(directory.resolve(path), LinkOption.NOFOLLOW_LINKS))
+              .findAny();
+      if (missing.isEmpty()) {
+        return summaries.stream()
+            .findFirst()
+            .orElseThrow(() -> new IOException("restic has saved no snapshot"));
+      }
+      if (attempt >= ATTEMPTS) {
+        throw new IOException(
+            "restic could not read "
+                + missing.get()
+                + " in "
+                + attempt
+                + " attempts; if the app keeps replacing it, exclude it");
+      }
+    }
   }
 
   /** Passes each JSON object that restic prints to the consumer. */
@@ -263,7 +373,7 @@ public final class Restic {
   }
 
   /** Keeps the last errors. */
-  private static void readErrors(Process process, Deque<String> errors) {
+  private void readErrors(Process process, Deque<String> errors) {
     try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
       for (String line; (line = lines.readLine()) != null; ) {
         JsonNode json =
@@ -271,8 +381,17 @@ public final class Restic {
                 ? DockerApiClient.JSON.readTree(line)
                 : DockerApiClient.JSON.nullNode();
         String text = json.at("/error/message").asText(json.path("message").asText(line)).strip();
+        boolean vanished =
+            json.path("during").asText().equals("archival")
+                && json.hasNonNull("item")
+                && VANISHED.matcher(text).find()
+                && skipped.size() < MAX_SKIPPED;
+        if (vanished) {
+          skipped.add(json.path("item").asText());
+        }
         boolean harmless =
-            (json.path("during").asText().equals("archival") && VANISHED.matcher(text).find())
+            vanished
+                || json.path("during").asText().equals("scan")
                 || text.contains("at least one source file could not be read");
         if (!harmless
             && !text.isEmpty()

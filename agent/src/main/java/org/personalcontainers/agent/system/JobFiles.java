@@ -17,6 +17,7 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.OperationId;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.step.Impact;
 
 /**
@@ -24,7 +25,7 @@ import org.personalcontainers.core.step.Impact;
  * reboot.
  */
 public final class JobFiles {
-  public static final String SCRATCH = "/var/lib/personal-containers/agent/scratch/";
+  private static final String SCRATCH = "/var/lib/personal-containers/agent/scratch";
   private static final String ACCESS = "+access";
   private static final String INPUTS = "/run/personal-containers/job-inputs/";
   private static final String PROGRESS = "/run/personal-containers/jobs/";
@@ -71,8 +72,8 @@ public final class JobFiles {
   }
 
   /** Returns a directory on disk that is deleted when the job's unit stops. */
-  public static String scratch(JobId id) {
-    return SCRATCH + id;
+  public static String scratch(JobId id, BackgroundJob.Backup job) {
+    return job.scratch().map(HostPath::value).orElse(SCRATCH) + "/" + id;
   }
 
   /** Returns a directory in memory that is deleted when the job's unit stops. */

@@ -89,7 +89,7 @@ public final class SystemdJobs {
         jobs.writeAccess(id, access.get());
       }
       jobs.writeProgress(id, new JobStatus.Running(0, 0));
-      systemd.runChecked(TIMEOUT, command(id, access.isPresent()), "");
+      systemd.runChecked(TIMEOUT, command(id, job), "");
     } catch (IOException e) {
       if (!isActive(id)) {
         jobs.markStopped(id);
@@ -104,7 +104,7 @@ public final class SystemdJobs {
    * At shutdown, the job stops before what it uses, and before its child processes. It therefore
    * counts as interrupted and not as failed.
    */
-  private static List<String> command(JobId id, boolean runsRestic) {
+  private static List<String> command(JobId id, BackgroundJob job) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -119,20 +119,20 @@ public final class SystemdJobs {
                 "--property=SuccessExitStatus=143",
                 "--setenv=LC_ALL=C.UTF-8",
                 "--nice=5"));
-    if (runsRestic) {
+    if (job instanceof BackgroundJob.Backup backup) {
       command.addAll(
           List.of(
               "--property=MemoryMax=50%",
               "--property=OOMScoreAdjust=500",
               "--property=ExecStopPost=-docker rm --force --volumes " + JobFiles.name(id),
               "--property=ExecStopPost=-rm -rf --one-file-system %s %s"
-                  .formatted(JobFiles.secrets(id), JobFiles.scratch(id))));
+                  .formatted(JobFiles.secrets(id), JobFiles.scratch(id, backup))));
     }
     command.addAll(
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx96m",
-            "-XX:TieredStopAtLevel=" + (runsRestic ? 1 : 4),
+            "-XX:TieredStopAtLevel=" + (job instanceof BackgroundJob.Backup ? 1 : 4),
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData",
             "-cp",

@@ -55,7 +55,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
           requireDataDeletion(step, new DataLocation.Block(volume));
       case StartJob(var node, _, BackgroundJob.CopyFiles(var from, var to, _)) ->
           requireStoppedStack(step, new OperationTask.MoveData.Copy(node, from, to));
-      case StartJob(_, JobId id, BackgroundJob.Backup(BackupJob.RestorePart _)) ->
+      case StartJob(_, JobId id, BackgroundJob.Backup(BackupJob.RestorePart _, _)) ->
           requireRestore(step, id);
       default -> {}
     }

@@ -186,8 +186,16 @@ public sealed interface BackgroundJob {
     }
   }
 
-  /** Uses the backup repository. */
-  record Backup(BackupJob job) implements BackgroundJob {
+  /**
+   * Uses the backup repository.
+   *
+   * @param scratch a directory on the disk with the node's bricks; empty for the system disk
+   */
+  record Backup(BackupJob job, Optional<HostPath> scratch) implements BackgroundJob {
+    public Backup(BackupJob job) {
+      this(job, Optional.empty());
+    }
+
     @Override
     public String description() {
       return job.description();

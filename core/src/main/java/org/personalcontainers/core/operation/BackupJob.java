@@ -33,9 +33,15 @@ public sealed interface BackupJob {
    * @param run the tag of all snapshots of this backup
    * @param live whether a container of the stack uses the files
    * @param optional whether the location can be missing
+   * @param first whether the stack has no backup yet, so that it is worth counting the files
    */
   record SavePart(
-      String run, Optional<StackName> stack, BackupPart part, boolean live, boolean optional)
+      String run,
+      Optional<StackName> stack,
+      BackupPart part,
+      boolean live,
+      boolean optional,
+      @StoredDefault("false") boolean first)
       implements BackupJob {}
 
   /**

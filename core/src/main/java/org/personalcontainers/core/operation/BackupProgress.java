@@ -47,7 +47,7 @@ public record BackupProgress(
     return jobs.stream()
         .flatMap(
             it ->
-                it.job() instanceof BackgroundJob.Backup(BackupJob job) && type.isInstance(job)
+                it.job() instanceof BackgroundJob.Backup(BackupJob job, _) && type.isInstance(job)
                     ? Stream.of(type.cast(job))
                     : Stream.empty())
         .toList();

@@ -86,7 +86,7 @@ class BackupsOnNodesTest {
           "the scratch space to be deleted",
           () ->
               node.shell(
-                      "ls /var/lib/personal-containers/agent/scratch 2>/dev/null; docker ps -aqf name=personal-containers-job")
+                      "ls /gluster/volumes/.scratch 2>/dev/null; docker ps -aqf name=personal-containers-job")
                   .isEmpty());
     }
   }

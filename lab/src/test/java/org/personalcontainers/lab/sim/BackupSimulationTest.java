@@ -155,12 +155,12 @@ final class BackupSimulationTest {
 
   private static Predicate<BackgroundJob> savesPartOf(StackName stack) {
     return job ->
-        job instanceof BackgroundJob.Backup(BackupJob.SavePart save)
+        job instanceof BackgroundJob.Backup(BackupJob.SavePart save, _)
             && save.stack().equals(Optional.of(stack));
   }
 
   private static boolean writes(BackgroundJob job) {
-    return job instanceof BackgroundJob.Backup(BackupJob.RestorePart _);
+    return job instanceof BackgroundJob.Backup(BackupJob.RestorePart _, _);
   }
 
   @Test

@@ -41,7 +41,7 @@ final class SimJobs {
       case BackgroundJob.ChecksumBrick checksum -> checksum(checksum);
       case BackgroundJob.MeasureData(var location) -> world.stackFiles().measure(machine, location);
       case BackgroundJob.AwaitUnused _ -> new JobStatus.Succeeded("");
-      case BackgroundJob.Backup(var backup) -> world.repository().run(machine, backup);
+      case BackgroundJob.Backup(var backup, _) -> world.repository().run(machine, backup);
       case BackgroundJob.CopyFiles copy -> world.stackFiles().copy(machine, copy.from(), copy.to());
       case BackgroundJob.DeleteFiles(var location) -> world.stackFiles().delete(machine, location);
       case BackgroundJob.Reboot _ -> {
@@ -67,7 +67,7 @@ final class SimJobs {
     if (reports().stream().anyMatch(report -> report.id().equals(id))) {
       return;
     }
-    if (job instanceof BackgroundJob.Backup(var backup)) {
+    if (job instanceof BackgroundJob.Backup(var backup, _)) {
       world.repository().onStart(backup);
     }
     if (world.jobFaults().hangs(job)) {

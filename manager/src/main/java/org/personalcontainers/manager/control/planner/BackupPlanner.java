@@ -78,10 +78,8 @@ record BackupPlanner(
       steps.add(new WriteLedger(new LedgerEntry.JobFinished(id, new JobStatus.Succeeded(""))));
     } else if (hasJob(node, id) || isReady(next, node)) {
       BackgroundJob job =
-          next.job() instanceof BackgroundJob.Backup(BackupJob.SaveManifest manifest)
-              ? new BackgroundJob.Backup(
-                  manifest.withParts(
-                      task.progress().orElseThrow().results(BackupResult.Saved.class)))
+          next.job() instanceof BackgroundJob.Backup(BackupJob backup, _)
+              ? complete(backup, node)
               : next.job();
       switch (steps.job(node, id.name(), job)) {
         case JobStatus.Running(long done, long total, _) ->
@@ -94,6 +92,20 @@ record BackupPlanner(
         case JobStatus.Succeeded succeeded -> finish(id, succeeded);
       }
     }
+  }
+
+  /** Adds what depends on the node and on the earlier jobs. */
+  private BackgroundJob complete(BackupJob job, NodeName node) {
+    return new BackgroundJob.Backup(
+        job instanceof BackupJob.SaveManifest manifest
+            ? manifest.withParts(task.progress().orElseThrow().results(BackupResult.Saved.class))
+            : job,
+        input
+            .spec()
+            .storage()
+            .defaultVolume()
+            .filter(_ -> input.ledger().hasBrickOn(node))
+            .map(volume -> volume.bricks().resolve(".scratch")));
   }
 
   private void removeJobs(BiPredicate<NodeName, JobId> isObsolete) {
@@ -119,7 +131,7 @@ record BackupPlanner(
           .flatMap(BlockPlacement.Claim::target)
           .orElse(next.node());
     }
-    boolean needsManager = next.job() instanceof BackgroundJob.Backup(BackupJob.SaveManifest _);
+    boolean needsManager = next.job() instanceof BackgroundJob.Backup(BackupJob.SaveManifest _, _);
     return Stream.concat(Stream.of(next.node()), input.spec().nodes().keySet().stream())
         .filter(
             node ->
@@ -148,8 +160,8 @@ record BackupPlanner(
 
   private static long imageBytes(BackgroundJob job) {
     return switch (job) {
-      case BackgroundJob.Backup(BackupJob.RestorePart part) -> part.imageBytes();
-      case BackgroundJob.Backup(BackupJob.CheckRestore check) ->
+      case BackgroundJob.Backup(BackupJob.RestorePart part, _) -> part.imageBytes();
+      case BackgroundJob.Backup(BackupJob.CheckRestore check, _) ->
           check.parts().getFirst().imageBytes();
       default -> 0;
     };

@@ -200,7 +200,14 @@ final class BackupJobList {
                   .flatMap(
                       service -> current.flatMap(it -> it.renderedServices().replicas(service)))
                   .equals(Optional.of(0));
-      var job = new BackupJob.SavePart(run, stack, part, live, optional);
+      var job =
+          new BackupJob.SavePart(
+              run,
+              stack,
+              part,
+              live,
+              optional,
+              BackupRecords.of(context).results().backup(stack).success().isEmpty());
       add(job, part.location(), nodeOf(part), movable);
     }
     SortedMap<ServiceName, String> images = new TreeMap<>();
