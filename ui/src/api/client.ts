@@ -23,7 +23,7 @@ const ELECTION_RETRIES = 60;
 
 /** Repeats a change while no leader is ready, because nothing was changed. Queries retry by themselves. */
 async function send(request: Request, retries: number): Promise<Response> {
-  const response = await fetch(retries > 0 ? request.clone() : request).catch((cause) => {
+  const response = await fetch(request.clone()).catch((cause) => {
     if (request.signal.aborted) throw cause;
     const unknownOutcome = request.method === "GET" ? "" : "; check whether the change was applied";
     throw new Error(`the manager did not respond${unknownOutcome}`);
@@ -31,6 +31,7 @@ async function send(request: Request, retries: number): Promise<Response> {
   if (response.ok) return response;
   const error: Schemas["ApiError"] | undefined = await response.json().catch(() => undefined);
   if (error?.code === "no-leader" && retries > 0) return delay(500).then(() => send(request, retries - 1));
+  if (error?.code === "in-progress") return send(request, retries);
   if (response.status === 401) user.value = null;
   throw error?.code ? new ApiFailure(error) : new Error(`the server returned status ${response.status}`);
 }

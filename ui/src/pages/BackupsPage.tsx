@@ -43,20 +43,22 @@ function save(content: Blob, name: string) {
 }
 
 function RecoverySheet({ credentials }: { credentials: Schemas["BackupMessages.Credentials"] }) {
-  const { repository, password = "", environment } = credentials;
+  const { repository, password = "", recoveryKey = "", environment } = credentials;
   const sheet = [
     `Recovery sheet for cluster ${status.value?.cluster}`,
     `Repository: ${repository}`,
     `Password: ${password}`,
+    `Recovery key: ${recoveryKey}`,
     ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),
     `To restore everything into a new cluster: ${pcctl("cluster restore", repository)}`,
   ];
   return (
     <>
       <Notice tone="warning" title="Keep the recovery sheet outside the cluster.">
-        <p>Without its password, nobody can read the backups.</p>
+        <p>Without its password and its recovery key, nobody can restore the backups.</p>
       </Notice>
       <Copyable text={password} name="the password" />
+      <Copyable text={recoveryKey} name="the recovery key" />
       <Button onClick={() => save(new Blob([sheet.join("\n") + "\n"]), "recovery-sheet.txt")}>
         Download the recovery sheet
       </Button>
@@ -89,6 +91,13 @@ export const setUp = (settings?: Schemas["BackupSpec"]): Action => ({
       hint: "Only for a repository that exists. Otherwise it is generated.",
     },
     {
+      name: "recoveryKey",
+      label: "Recovery key",
+      type: "password",
+      autocomplete: "new-password",
+      hint: "Only to restore the backups of another cluster.",
+    },
+    {
       name: "appendOnly",
       label: "The repository is append-only",
       type: "checkbox",
@@ -97,7 +106,7 @@ export const setUp = (settings?: Schemas["BackupSpec"]): Action => ({
   ],
   command: ({ repository, appendOnly }) =>
     pcctl("backup init", repository || "REPOSITORY", appendOnly === "true" && "--append-only"),
-  async run({ repository = "", user, secret, key, variables, password, appendOnly }) {
+  async run({ repository = "", user, secret, key, variables, password, recoveryKey, appendOnly }) {
     const login = repository.startsWith("rest:")
       ? { RESTIC_REST_USERNAME: user, RESTIC_REST_PASSWORD: secret }
       : { AWS_ACCESS_KEY_ID: user, AWS_SECRET_ACCESS_KEY: secret };
@@ -110,6 +119,7 @@ export const setUp = (settings?: Schemas["BackupSpec"]): Action => ({
           credentials: {
             repository,
             password: password || undefined,
+            recoveryKey: recoveryKey || undefined,
             environment: Object.fromEntries(given) as Record<string, string>,
           },
           appendOnly: appendOnly === "true",
@@ -136,6 +146,14 @@ const showSheet = (): Action => ({
   confirm: "Show",
   command: () => "pcctl backup sheet",
   run: async () => <RecoverySheet credentials={await data(api.POST("/v1/backup-repository/credentials"))} />,
+});
+
+const changePassword = (): Action => ({
+  title: "Change the password",
+  loses: "The old recovery sheet stops working.",
+  confirm: "Change",
+  command: () => "pcctl backup passwd",
+  run: async () => <RecoverySheet credentials={await data(api.POST("/v1/backup-repository/password"))} />,
 });
 
 const start = (tests: boolean): Action => ({
@@ -374,6 +392,9 @@ export function BackupsPage() {
           <>
             <ActionButton needs="admin" action={showSheet}>
               Recovery sheet
+            </ActionButton>
+            <ActionButton needs="admin" action={changePassword}>
+              Change the password
             </ActionButton>
             <ActionButton needs="admin" action={() => setUp(settings)}>
               Change the repository

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupId;
@@ -68,7 +70,7 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
 
   private final JobContext context;
   private final JobId id;
-  private final String host;
+  private final RepositoryAccess access;
   private final DataJobs data;
   private final Path scratch;
   private final Restic restic;
@@ -78,7 +80,7 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
       throws IOException {
     this.context = context;
     this.id = id;
-    this.host = access.host();
+    this.access = access;
     this.data = new DataJobs(context);
     Path parent = Restic.createPrivateDirectory(Objects.requireNonNull(directory.getParent()));
     for (File left : Objects.requireNonNull(parent.toFile().listFiles())) {
@@ -106,7 +108,7 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
               new PartSaver(
                       context,
                       restic,
-                      new DatabaseContainer(context, restic, id, scratch),
+                      new DatabaseContainer(context, restic, id, scratch, access),
                       scratch,
                       save)
                   .save());
@@ -127,22 +129,21 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
     BackupManifest.Export export = export(job);
     Path directory = Files.createDirectories(Path.of(JobFiles.secrets(id), "manifest"));
     var manifest = new BackupManifest(job.stack(), job.revision(), job.images(), parts, export);
-    Files.writeString(
-        Path.of(directory + BackupManifest.FILE),
-        JsonCodec.stored(BackupManifest.class).writePretty(manifest));
-    Files.writeString(directory.resolve("cluster.yml"), export.clusterYaml());
-    if (job.stack().isPresent()) {
-      Files.writeString(directory.resolve("compose.yml"), export.composeFile());
-    }
+    byte[] file =
+        access.requireKey().encrypt(JsonCodec.stored(BackupManifest.class).write(manifest));
+    Files.write(Path.of(directory + BackupManifest.FILE), file);
+    List<String> tags =
+        ResticSnapshot.tags(
+            job, ContentHash.of(file), Instant.now(), access.host(), access.requireKey());
     String snapshot =
         restic
-            .backup(directory, ResticSnapshot.tags(job, parts), List.of("--force", "."), _ -> {})
+            .backup(directory, tags, List.of("--force", "."), _ -> {})
             .path("snapshot_id")
             .asText();
     requireSnapshots(
         Stream.concat(
             parts.stream().flatMap(part -> part.snapshots().stream()), Stream.of(snapshot)));
-    return new BackupId(snapshot.substring(0, 8));
+    return new BackupId(job.run().substring(0, 8));
   }
 
   /** Waits for a manager that is restarting. */
@@ -274,7 +275,7 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
 
   private void load(SavedPart saved, Path directory, String limit)
       throws IOException, InterruptedException {
-    DatabaseContainer database = new DatabaseContainer(context, restic, id, scratch);
+    DatabaseContainer database = new DatabaseContainer(context, restic, id, scratch, access);
     DatabaseContainer.Template template = database.prepare(saved);
     // The container of an interrupted job exists, and is stopped.
     context.run(
@@ -476,7 +477,9 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
 
   /** restic exits with 0 although an append-only repository has refused to delete a snapshot. */
   private int forget(BackupJob.Forget policy) throws IOException {
-    List<String> expired = ResticSnapshot.expired(restic.snapshots(), host, policy);
+    List<String> expired =
+        ResticSnapshot.expired(
+            restic.snapshots(), access.host(), access.requireKey(), policy, Instant.now());
     for (int i = 0; i < expired.size(); i += FORGET_BATCH) {
       restic.text(
           Stream.concat(Stream.of("forget"), expired.stream().skip(i).limit(FORGET_BATCH))
@@ -487,7 +490,9 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
         throw new IOException(
             "the repository does not allow it; if it is append-only, set backup.prune to false in cluster.yml");
       }
-      restic.text(List.of("prune"));
+      if (!policy.keepsData()) {
+        restic.text(List.of("prune"));
+      }
     }
     return expired.size();
   }

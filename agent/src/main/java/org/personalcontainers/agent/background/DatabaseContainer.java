@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.background;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.agent.backup.Restic;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.system.JobFiles;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.yaml.DatabaseDefaults;
 import org.personalcontainers.core.json.JsonCodec;
@@ -28,11 +30,16 @@ import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.process.CommandRunner;
 
 /** Loads a dump with a temporary container that is like the service's, and has no network. */
-record DatabaseContainer(JobContext context, Restic restic, JobId id, Path scratch) {
-  /** The name of the {@link Template} in the overlay of a dump. */
-  static final String TEMPLATE_FILE = "container.json";
+record DatabaseContainer(
+    JobContext context, Restic restic, JobId id, Path scratch, RepositoryAccess access) {
+  /**
+   * The name of the {@link Template} in the overlay of a dump. It is encrypted, because it has
+   * secrets.
+   */
+  static final String TEMPLATE_FILE = "container.json.enc";
 
   private static final JsonCodec<Template> CODEC = JsonCodec.stored(Template.class);
+  private static final int MAX_TEMPLATE_BYTES = 8 << 20;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
   private static final String LIST_FILES =
       "for f in \"$@\" /etc/mysql/conf.d/*.cnf; do [ ! -f \"$f\" ] || echo \"$f\"; done";
@@ -110,14 +117,17 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id, Path scrat
     if (engine == DatabaseEngine.POSTGRESQL) {
       environment = Stream.concat(environment.stream(), Stream.of("POSTGRES_DB=postgres")).toList();
     }
-    return CODEC.write(
-        new Template(
-            config.path("Image").asText(),
-            config.path("User").asText(),
-            json.at("/HostConfig/Memory").asLong(),
-            environment,
-            command,
-            files));
+    return access
+        .requireKey()
+        .encrypt(
+            CODEC.write(
+                new Template(
+                    config.path("Image").asText(),
+                    config.path("User").asText(),
+                    json.at("/HostConfig/Memory").asLong(),
+                    environment,
+                    command,
+                    files)));
   }
 
   /** The image controls the program, and one that hangs would block all backups. */
@@ -139,10 +149,12 @@ record DatabaseContainer(JobContext context, Restic restic, JobId id, Path scrat
 
   /** Reads the template, and pulls its image if the node does not have it. */
   Template prepare(SavedPart saved) throws IOException {
-    String json =
-        restic.text(
-            List.of("dump", "--no-lock", saved.overlay().orElseThrow(), "/" + TEMPLATE_FILE));
-    Template template = CODEC.read(json.getBytes(StandardCharsets.UTF_8));
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    restic.run(
+        Path.of("/"),
+        List.of("dump", "--no-lock", saved.overlay().orElseThrow(), "/" + TEMPLATE_FILE),
+        output -> file.writeBytes(output.readNBytes(MAX_TEMPLATE_BYTES)));
+    Template template = CODEC.read(access.requireKey().decrypt(file.toByteArray()));
     context.run(
         "sh",
         "-c",

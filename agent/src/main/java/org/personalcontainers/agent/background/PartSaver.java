@@ -149,7 +149,8 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
         warnings.stream()
             .limit(3)
             .map(text -> text.substring(0, Math.min(300, text.length())))
-            .toList());
+            .toList(),
+        Optional.empty());
   }
 
   /** The total is 0 if it is unknown, or if restic finds it. */

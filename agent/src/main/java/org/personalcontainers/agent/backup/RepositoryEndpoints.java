@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,11 @@ public final class RepositoryEndpoints {
           "500",
           "--");
 
+  /** A node without a cache reads every snapshot and the whole index from the server. */
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(30);
+
   private final Semaphore running = new Semaphore(1, true);
+  private final SlowReads reads = new SlowReads(TIMEOUT);
 
   private interface Query<R> {
     R run(Restic restic) throws IOException;
@@ -55,15 +60,53 @@ public final class RepositoryEndpoints {
                     return NoBody.INSTANCE;
                   })),
       AgentRoute.of(
+          AgentEndpoints.CHANGE_REPOSITORY_PASSWORD, (_, change) -> changePassword(change)),
+      AgentRoute.of(
           AgentEndpoints.LIST_BACKUPS,
-          (_, query) -> run(query, restic -> ResticSnapshot.backups(restic.snapshots()))),
+          (_, query) ->
+              readSlowly(
+                  query,
+                  RepositoryQuery.Listing.class,
+                  restic ->
+                      ResticSnapshot.list(
+                          restic.snapshots(), query.access().requireKey(), Instant.now()))),
       AgentRoute.of(
           AgentEndpoints.LIST_SNAPSHOT_FILES,
-          (_, query) -> run(query, restic -> list(restic, query))),
+          (_, query) -> readSlowly(query, BackupFiles.class, restic -> list(restic, query))),
       new AgentRoute(
           AgentEndpoints.READ_SNAPSHOT_FILE,
           request -> read(request.body(AgentEndpoints.READ_SNAPSHOT_FILE)))
     };
+  }
+
+  /** A snapshot never changes, but the list of them does. */
+  private <R> R readSlowly(RepositoryQuery query, Class<R> type, Query<R> action)
+      throws IOException, InterruptedException {
+    Duration lifetime =
+        query.snapshot().isEmpty() ? Duration.ofSeconds(30) : Duration.ofMinutes(10);
+    return type.cast(
+        reads.await(query, lifetime, () -> run(query, Optional.of(READ_TIMEOUT), action)));
+  }
+
+  private NoBody changePassword(RepositoryQuery.PasswordChange change)
+      throws IOException, InterruptedException {
+    Optional<String> removed =
+        change.adds()
+            ? Optional.empty()
+            : Optional.of(
+                run(
+                    new RepositoryQuery(change.access().withPassword(change.other())),
+                    Restic::keyId));
+    return run(
+        new RepositoryQuery(change.access()),
+        restic -> {
+          if (removed.isPresent()) {
+            restic.text(List.of("key", "remove", removed.get()));
+          } else {
+            restic.addPassword(change.other());
+          }
+          return NoBody.INSTANCE;
+        });
   }
 
   private RepositoryQuery.Found check(RepositoryQuery query)

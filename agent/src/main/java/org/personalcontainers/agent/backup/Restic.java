@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -207,15 +206,51 @@ public final class Restic {
     }
   }
 
-  /** Returns the snapshots of all clusters, newest first. */
+  /**
+   * Returns the snapshots of all clusters. Without a cache, restic reads each one from the server.
+   */
   public List<ResticSnapshot> snapshots() throws IOException {
     List<ResticSnapshot> all = new ArrayList<>();
     json(
         Path.of("/"),
-        List.of("snapshots", "--no-lock", "--tag", ResticSnapshot.TAG),
+        List.of(
+            "snapshots",
+            "--no-lock",
+            "--tag",
+            ResticSnapshot.TAG,
+            "-o",
+            "rest.connections=20",
+            "-o",
+            "s3.connections=20",
+            "-o",
+            "sftp.connections=20"),
         it -> all.add(ResticSnapshot.of(it)));
-    all.sort(Comparator.comparing(ResticSnapshot::time).reversed());
+
     return all;
+  }
+
+  /** Adds a password, which this one then works beside. */
+  public void addPassword(String password) throws IOException {
+    Path file = Files.writeString(secrets.resolve("new-password"), password);
+    try {
+      text(List.of("key", "add", "--new-password-file=" + file));
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  /** Returns the ID of the key that the password opens. */
+  public String keyId() throws IOException {
+    List<String> ids = new ArrayList<>();
+    json(
+        Path.of("/"),
+        List.of("key", "list", "--no-lock"),
+        key -> {
+          if (key.path("current").asBoolean()) {
+            ids.add(key.path("id").asText());
+          }
+        });
+    return ids.stream().findFirst().orElseThrow(() -> new IOException("restic lists no key"));
   }
 
   /** Returns the IDs of all snapshots, without reading them. */

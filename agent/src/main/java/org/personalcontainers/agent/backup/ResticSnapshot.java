@@ -5,7 +5,6 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,14 +15,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.backup.BackupKey;
+import org.personalcontainers.core.backup.RepositoryQuery;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.SavedPart;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.StackName;
 
 /**
@@ -36,6 +40,9 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
   private static final Duration KEEP_ALL = Duration.ofDays(2);
   private static final int KEPT_BEFORE_RESTORES = 3;
 
+  private static final String SIGNATURE = "signature";
+
+  /** Only the signed tag has a time that can be trusted. */
   static ResticSnapshot of(JsonNode json) {
     Map<String, String> tags = new HashMap<>();
     json.path("tags")
@@ -43,7 +50,8 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
         .map(tag -> tag.asText().split("=", 2))
         .filter(pair -> pair.length == 2)
         .forEach(pair -> tags.put(pair[0], pair[1]));
-    Instant time = OffsetDateTime.parse(json.path("time").asText()).toInstant();
+    String millis = tags.getOrDefault("time", "");
+    Instant time = Instant.ofEpochMilli(millis.matches("[0-9]{1,15}") ? Long.parseLong(millis) : 0);
     return new ResticSnapshot(json.path("id").asText(), json.path("hostname").asText(), time, tags);
   }
 
@@ -53,14 +61,45 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
   }
 
   /** The tags of a manifest let a list be made without reading the manifests. */
-  public static List<String> tags(BackupJob.SaveManifest job, List<SavedPart> parts) {
-    List<String> tags = new ArrayList<>(tags(job.run(), job.stack()));
-    tags.add("manifest");
-    tags.add("reason=" + job.reason().name().toLowerCase(Locale.ROOT));
-    tags.add("parts=" + parts.stream().mapToInt(part -> part.snapshots().size()).sum());
-    tags.add("bytes=" + parts.stream().mapToLong(SavedPart::bytes).sum());
-    job.revision().ifPresent(number -> tags.add("revision=" + number));
-    return tags;
+  public static List<String> tags(
+      BackupJob.SaveManifest job, ContentHash file, Instant time, String host, BackupKey key) {
+    List<SavedPart> parts = job.savedParts();
+    Map<String, String> tags = new TreeMap<>();
+    tags.put("run", job.run());
+    job.stack().ifPresent(name -> tags.put("stack", name.value()));
+    tags.put("reason", job.reason().name().toLowerCase(Locale.ROOT));
+    tags.put(
+        "parts", String.valueOf(parts.stream().mapToInt(part -> part.snapshots().size()).sum()));
+    tags.put("bytes", String.valueOf(parts.stream().mapToLong(SavedPart::bytes).sum()));
+    job.revision().ifPresent(number -> tags.put("revision", number.toString()));
+    tags.put("time", String.valueOf(time.toEpochMilli()));
+    tags.put("sha256", file.value());
+    tags.put(SIGNATURE, signature(tags, host, key));
+    return Stream.concat(
+            Stream.of("manifest"),
+            tags.entrySet().stream().map(tag -> tag.getKey() + "=" + tag.getValue()))
+        .toList();
+  }
+
+  /** Each text has its length, so that no two sets of tags give the same message. */
+  static String signature(Map<String, String> tags, String host, BackupKey key) {
+    return key.sign(
+        Stream.concat(
+                Stream.of(host),
+                new TreeMap<>(tags)
+                    .entrySet().stream()
+                        .filter(tag -> !tag.getKey().equals(SIGNATURE))
+                        .flatMap(tag -> Stream.of(tag.getKey(), tag.getValue())))
+            .map(text -> text.length() + ":" + text)
+            .collect(Collectors.joining()));
+  }
+
+  private boolean isManifest() {
+    return tags.containsKey("parts");
+  }
+
+  private boolean isSignedBy(BackupKey key) {
+    return signature(tags, host, key).equals(tags.get(SIGNATURE));
   }
 
   private String run() {
@@ -69,7 +108,7 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
 
   private BackupList.Item toBackup() {
     return new BackupList.Item(
-        new BackupId(id.substring(0, 8)),
+        new BackupId(run().substring(0, 8)),
         host,
         Optional.ofNullable(tags.get("stack")).map(StackName::new),
         time,
@@ -78,43 +117,81 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
         Long.parseLong(tags.getOrDefault("bytes", "0")));
   }
 
-  /** Returns the manifests whose parts are all still there. */
-  private static Stream<ResticSnapshot> complete(List<ResticSnapshot> all) {
+  /**
+   * Returns the signed manifests whose parts are all still there, each with the copies of its tags.
+   * A backup from the future comes last, because its clock was wrong.
+   */
+  private static List<List<ResticSnapshot>> complete(
+      List<ResticSnapshot> all, BackupKey key, Instant now) {
     Map<String, Long> counts =
-        all.stream().collect(Collectors.groupingBy(ResticSnapshot::run, Collectors.counting()));
+        all.stream()
+            .filter(it -> !it.isManifest())
+            .collect(Collectors.groupingBy(ResticSnapshot::run, Collectors.counting()));
     return all.stream()
-        .filter(it -> it.tags.containsKey("parts"))
+        .filter(it -> it.isManifest() && it.isSignedBy(key))
         .filter(
             it ->
                 counts.getOrDefault(it.run(), 0L)
-                    > Long.parseLong(it.tags.getOrDefault("parts", "0")));
+                    >= Long.parseLong(it.tags.getOrDefault("parts", "0")))
+        .sorted(
+            Comparator.comparing((ResticSnapshot it) -> !Schedule.isInFuture(it.time, now))
+                .thenComparing(ResticSnapshot::time)
+                .reversed())
+        .collect(
+            Collectors.groupingBy(ResticSnapshot::tags, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .toList();
   }
 
-  public static BackupList backups(List<ResticSnapshot> all) {
-    return new BackupList(complete(all).map(ResticSnapshot::toBackup).toList());
+  public static RepositoryQuery.Listing list(List<ResticSnapshot> all, BackupKey key, Instant now) {
+    List<BackupList.Item> backups = new ArrayList<>();
+    List<RepositoryQuery.ManifestFile> files = new ArrayList<>();
+    for (List<ResticSnapshot> copies : complete(all, key, now)) {
+      backups.add(copies.getFirst().toBackup());
+      files.add(
+          new RepositoryQuery.ManifestFile(
+              backups.getLast().id(),
+              new ContentHash(copies.getFirst().tags.getOrDefault("sha256", "")),
+              copies.stream().map(ResticSnapshot::id).toList()));
+    }
+    return new RepositoryQuery.Listing(
+        backups,
+        files,
+        (int) all.stream().filter(it -> it.isManifest() && !it.isSignedBy(key)).count());
   }
 
   /**
    * Returns the IDs of a cluster's snapshots that the retention does not keep, manifests first.
-   *
-   * @param all the snapshots, newest first
+   * Backups with another key or from the future are kept, and displace none.
    */
   public static List<String> expired(
-      List<ResticSnapshot> all, String host, BackupJob.Forget policy) {
+      List<ResticSnapshot> all, String host, BackupKey key, BackupJob.Forget policy, Instant now) {
     List<ResticSnapshot> own = all.stream().filter(it -> it.host.equals(host)).toList();
+    List<ResticSnapshot> manifests =
+        complete(own, key, now).stream()
+            .map(List::getFirst)
+            .filter(it -> !Schedule.isInFuture(it.time, now))
+            .toList();
     Set<BackupId> kept = new HashSet<>();
-    backups(own).backups().stream()
+    manifests.stream()
+        .map(ResticSnapshot::toBackup)
         .collect(Collectors.groupingBy(BackupList.Item::stack))
         .values()
         .forEach(backups -> kept(backups, policy).forEach(backup -> kept.add(backup.id())));
     Set<String> runs =
-        complete(own)
-            .filter(it -> kept.contains(it.toBackup().id()))
+        Stream.concat(
+                manifests.stream().filter(it -> kept.contains(it.toBackup().id())),
+                own.stream()
+                    .filter(
+                        it ->
+                            it.isManifest()
+                                && (!it.isSignedBy(key) || Schedule.isInFuture(it.time, now))))
             .map(ResticSnapshot::run)
             .collect(Collectors.toSet());
     return own.stream()
         .filter(it -> !runs.contains(it.run()))
-        .sorted(Comparator.comparing(it -> !it.tags.containsKey("parts")))
+        .sorted(Comparator.comparing(it -> !it.isManifest()))
         .map(ResticSnapshot::id)
         .toList();
   }

@@ -43,8 +43,9 @@ public final class BackupCommands {
       RECOVERY SHEET for cluster %s
       Print it, or save it in a password manager. Without it, nobody can read the backups.
 
-      Repository: %s
-      Password:   %s
+      Repository:   %s
+      Password:     %s
+      Recovery key: %s
       %s
       To restore everything, create a new cluster, and run on one of its nodes:
         pcctl cluster restore %2$s%s
@@ -71,6 +72,7 @@ public final class BackupCommands {
         .add("files", "List the files in a backup", BackupCommands::filesCommand)
         .add("download", "Download a file or a dump from a backup", BackupCommands::downloadCommand)
         .add("restore", "Restore a stack, a copy of it, or a file", BackupCommands::restoreCommand)
+        .add("passwd", "Give the repository a new password", BackupCommands::passwordCommand)
         .add("sheet", "Print the recovery sheet, with the password", BackupCommands::sheetCommand);
   }
 
@@ -316,6 +318,31 @@ public final class BackupCommands {
     return new RestoreFlow(cli).restore(backup(cli), options);
   }
 
+  private static CliCommand passwordCommand() {
+    return CliCommand.api("pcctl backup passwd [OPTIONS]")
+        .description(
+            "Generates a new password, removes the old one, and prints a new recovery sheet. The",
+            "recovery key stays the same.")
+        .examples("pcctl backup passwd")
+        .add(CliOptions.yes(), CliOptions.dryRun())
+        .runs(BackupCommands::changePassword);
+  }
+
+  private static ExitCode changePassword(Invocation cli) {
+    String repository =
+        cli.send(ApiEndpoints.CHANGE_BACKUP_PASSWORD.call().dryRun()).repository().value();
+    if (cli.isDryRun()) {
+      return cli.printMessage(
+          "repository", repository, "Would change the password of " + repository);
+    }
+    if (!cli.confirm(
+        "Change the password of " + repository + "? The old recovery sheet stops working.")) {
+      return ExitCode.FAILURE;
+    }
+    printSheet(cli.send(ApiEndpoints.CHANGE_BACKUP_PASSWORD), cli);
+    return ExitCode.SUCCESS;
+  }
+
   private static CliCommand sheetCommand() {
     return CliCommand.api("pcctl backup sheet [--output FORMAT]")
         .description(
@@ -356,6 +383,7 @@ public final class BackupCommands {
                   cli.client().cluster(),
                   credentials.repository(),
                   credentials.password().orElseThrow(),
+                  credentials.recoveryKey().orElse("none yet; run pcctl backup init again"),
                   login,
                   option));
       cli.out().flush();

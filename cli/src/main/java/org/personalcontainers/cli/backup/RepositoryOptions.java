@@ -24,6 +24,7 @@ import org.personalcontainers.transport.disk.IoErrorText;
 /** Reads a repository's credentials from files, variables and prompts, and never from arguments. */
 final class RepositoryOptions {
   private static final String PASSWORD_FILE = "--password-file";
+  private static final String KEY_FILE = "--key-file";
   private static final String ENV_FILE = "--env-file";
   private static final String SSH_KEY = "--ssh-key";
   private static final String PASSWORD = "RESTIC_PASSWORD";
@@ -47,6 +48,7 @@ final class RepositoryOptions {
             "REPOSITORY",
             "A directory that all nodes mount, or restic's sftp:, s3: or rest: location")
         .option("FILE", "Read the repository's password from a file", PASSWORD_FILE)
+        .option("FILE", "Read the recovery key of existing backups from a file", KEY_FILE)
         .option("FILE", "Read restic's variables for the backend, as NAME=VALUE lines", ENV_FILE)
         .option("FILE", "Private key for SFTP, without a passphrase", SSH_KEY);
   }
@@ -82,9 +84,17 @@ final class RepositoryOptions {
       variables.put(
           PASSWORD, PasswordPrompt.read("Password from the recovery sheet: ", cli.console()));
     }
+    Optional<String> key = cli.option(KEY_FILE).map(RepositoryOptions::read);
+    if (needsPassword && key.isEmpty()) {
+      if (!cli.console().isTerminal()) {
+        throw CliException.invalidInput(
+            "the recovery key is missing\nPut it into a file, and add " + KEY_FILE + " FILE");
+      }
+      key = Optional.of(PasswordPrompt.read("Recovery key from the sheet: ", cli.console()));
+    }
     variables.remove("RESTIC_REPOSITORY");
     return new BackupMessages.Credentials(
-        url, Optional.ofNullable(variables.remove(PASSWORD)), variables);
+        url, Optional.ofNullable(variables.remove(PASSWORD)), variables, key);
   }
 
   /** The error names only the line, because its text may be a secret. */

@@ -235,6 +235,11 @@ public final class ApiClient implements AutoCloseable {
       String method = call.endpoint().method();
       try {
         ClientResponse response = transport.call(method, target.toString(), body, timeout.get());
+        // The manager has waited for the read, and the agent limits its time.
+        while (!response.isSuccess() && parseError(response).code() == ErrorCode.IN_PROGRESS) {
+          warnings.accept("reading the backup repository; the first time can take minutes");
+          response = transport.call(method, target.toString(), body, timeout.get());
+        }
         if (!canRetry(response, repeatable) || System.nanoTime() - deadline >= 0) {
           return response;
         }

@@ -258,6 +258,12 @@ public final class ApiEndpoints {
           .role(ADMIN)
           .idempotent()
           .returns(BackupMessages.Credentials.class);
+  public static final ApiEndpoint<NoBody, BackupMessages.Credentials> CHANGE_BACKUP_PASSWORD =
+      declare("POST", "/v1/backup-repository/password", "Give the repository a new password")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .returns(BackupMessages.Credentials.class);
+
   public static final ApiEndpoint<NoBody, BackupList> LIST_BACKUPS =
       declare("GET", "/v1/backups", "List the complete backups in the repository")
           .role(ADMIN)

@@ -18,9 +18,13 @@ public final class BackupMessages {
    * @param password if it is absent, the cluster keeps its password or generates one
    * @param environment restic's variables for the backend, and SSH_KEY for SFTP. A variable that
    *     names a file in restic has the file's content
+   * @param recoveryKey if it is absent, the cluster keeps its key or generates one
    */
   public record Credentials(
-      RepositoryUrl repository, Optional<String> password, SortedMap<String, String> environment) {
+      RepositoryUrl repository,
+      Optional<String> password,
+      SortedMap<String, String> environment,
+      Optional<String> recoveryKey) {
     @Override
     public String toString() {
       return "Credentials[" + repository + "]";

@@ -35,6 +35,8 @@ public enum ErrorCode {
   INTERNAL(500),
   /** A temporary failure. Nothing was changed. */
   UNAVAILABLE(503),
+  /** The backup repository is still being read. Nothing was changed; repeat the request. */
+  IN_PROGRESS(503),
   /** No leader is ready to serve the request. Nothing was changed, so a retry is safe. */
   NO_LEADER(503),
   /** The request may or may not have been applied. */

@@ -9,7 +9,8 @@ import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.spec.StackName;
 
 /**
- * The file that describes a backup. A backup without a manifest is incomplete.
+ * The file that describes a backup, encrypted with the recovery key. A backup without a manifest is
+ * incomplete.
  *
  * @param revision the number of the stack's revision among the documents
  * @param images the images that ran, with their digests
@@ -20,7 +21,7 @@ public record BackupManifest(
     SortedMap<ServiceName, String> images,
     List<SavedPart> parts,
     Export export) {
-  public static final String FILE = "/manifest.json";
+  public static final String FILE = "/manifest.json.enc";
 
   /**
    * What a manager contributes.

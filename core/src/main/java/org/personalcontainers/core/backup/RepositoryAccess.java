@@ -1,7 +1,10 @@
 package org.personalcontainers.core.backup;
 
+import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -12,9 +15,14 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param environment the credentials of the backend; see {@link #isCredential}
  * @param host restic's host name for all snapshots of this cluster, and of clusters restored from
  *     it
+ * @param key the recovery key on a manager node; a worker gets at most the key of one backup
  */
 public record RepositoryAccess(
-    RepositoryUrl repository, String password, SortedMap<String, String> environment, String host) {
+    RepositoryUrl repository,
+    String password,
+    SortedMap<String, String> environment,
+    String host,
+    Optional<BackupKey> key) {
   /** The private key for SFTP. */
   public static final String SSH_KEY = "SSH_KEY";
 
@@ -36,6 +44,35 @@ public record RepositoryAccess(
             "see docs/guides/backups.md");
       }
     }
+  }
+
+  public RepositoryAccess withKey(Optional<BackupKey> other) {
+    return new RepositoryAccess(repository, password, environment, host, other);
+  }
+
+  public RepositoryAccess withPassword(String other) {
+    return new RepositoryAccess(repository, other, environment, host, key);
+  }
+
+  /** Returns what a job may have on its node. */
+  public RepositoryAccess forJob(BackupJob job, boolean isManager) {
+    return withKey(
+        switch (job) {
+          case BackupJob.SaveManifest _, BackupJob.Forget _ -> key.filter(_ -> isManager);
+          case BackupJob.SavePart save -> key.map(it -> it.forRun(save.run()));
+          case BackupJob.RestorePart restore ->
+              key.flatMap(it -> restore.saved().run().map(it::forRun));
+          case BackupJob.TestPart test -> key.flatMap(it -> test.saved().run().map(it::forRun));
+          case BackupJob.CheckRestore _, BackupJob.RestorePath _ -> Optional.empty();
+        });
+  }
+
+  public BackupKey requireKey() throws IOException {
+    return key.orElseThrow(
+        () ->
+            new IOException(
+                "the node has no recovery key; to create one, run: pcctl backup init "
+                    + repository));
   }
 
   public static boolean isCredential(String name) {

@@ -3,7 +3,7 @@ package org.personalcontainers.core.operation;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StringValue;
 
-/** Identifies a backup: the start of the ID of the restic snapshot that holds its manifest. */
+/** Identifies a backup: the start of the tag {@code run} of its snapshots. */
 public record BackupId(String value) implements StringValue<BackupId> {
   public BackupId {
     if (!value.matches("[0-9a-f]{8}")) {

@@ -71,7 +71,7 @@ public sealed interface BackupJob {
 
     public List<SavedPart> savedParts() {
       return parts.stream()
-          .map(result -> ((BackupResult.Saved) BackupResult.decode(result)).part())
+          .map(result -> ((BackupResult.Saved) BackupResult.decode(result)).part().inRun(run))
           .toList();
     }
   }
@@ -121,8 +121,12 @@ public sealed interface BackupJob {
    * Deletes the backups that are not kept, and the snapshots of incomplete ones.
    *
    * @param revisions the stored revisions, to which a stack can be rolled back
+   * @param keepsData whether unused data stays, because a failed backup will use it
    */
   record Forget(
-      BackupSpec.Retention keep, TimeZoneName zone, SortedMap<StackName, List<Integer>> revisions)
+      BackupSpec.Retention keep,
+      TimeZoneName zone,
+      SortedMap<StackName, List<Integer>> revisions,
+      @StoredDefault("false") boolean keepsData)
       implements BackupJob {}
 }

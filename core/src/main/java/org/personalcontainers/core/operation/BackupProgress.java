@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * The jobs of a backup operation, which run in order. The results are recorded, because a node can
@@ -15,6 +16,7 @@ import org.personalcontainers.core.spec.NodeName;
  * @param stopsStack whether the stack is stopped until the operation ends
  * @param volumes the block volumes that must be attached, also while the stack is stopped
  * @param error why the next job failed
+ * @param notes what the result must mention
  */
 public record BackupProgress(
     Instant startedAt,
@@ -22,7 +24,8 @@ public record BackupProgress(
     List<BlockVolumeGroup> volumes,
     List<Assignment> jobs,
     List<String> results,
-    Optional<String> error) {
+    Optional<String> error,
+    @StoredDefault("[]") List<String> notes) {
   public BackupProgress {
     volumes = List.copyOf(volumes);
     jobs = List.copyOf(jobs);
@@ -71,6 +74,6 @@ public record BackupProgress(
         outcome instanceof JobStatus.Failed(String message)
             ? Optional.of(message)
             : Optional.empty();
-    return new BackupProgress(startedAt, stopsStack, volumes, jobs, all, failure);
+    return new BackupProgress(startedAt, stopsStack, volumes, jobs, all, failure, notes);
   }
 }

@@ -14,6 +14,7 @@ import org.personalcontainers.core.json.DataUsage;
  * @param path where the files were on the node, and are in both snapshots
  * @param attributes those of the directory; empty for a single file
  * @param bytes the size of the files, also if they were dumped
+ * @param run the tag of its backup; only the manifest has it, because a worker could name another
  */
 public record SavedPart(
     BackupPart part,
@@ -23,7 +24,8 @@ public record SavedPart(
     Optional<Attributes> attributes,
     long files,
     long bytes,
-    List<String> warnings) {
+    List<String> warnings,
+    Optional<String> run) {
   public SavedPart {
     warnings = List.copyOf(warnings);
   }
@@ -37,6 +39,11 @@ public record SavedPart(
   public long imageBytes(long limit) {
     long log = part.dump().isPresent() ? Math.min(bytes, 1L << 30) : 0;
     return new DataUsage(files, bytes + log, 0).imageBytes(limit);
+  }
+
+  public SavedPart inRun(String tag) {
+    return new SavedPart(
+        part, snapshot, overlay, path, attributes, files, bytes, warnings, Optional.of(tag));
   }
 
   public List<String> snapshots() {

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.BackupFiles;
 import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.NodeTasks;
 import org.personalcontainers.core.api.StackTasks;
-import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryQuery;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.DockerVolumes;
@@ -30,7 +30,8 @@ record SimAgentQueries(SimRepository repository) implements AgentConnector {
     Class<R> type = call.endpoint().responseType();
     return Stream.of(
             new RepositoryQuery.Found(RepositoryQuery.State.READY, "repository"),
-            new BackupList(repository.backups()),
+            listing(),
+            new BackupFiles(List.of(), false),
             new StackTasks(List.of()),
             new NodeTasks(List.of()),
             new DockerVolumes(List.of()))
@@ -40,9 +41,24 @@ record SimAgentQueries(SimRepository repository) implements AgentConnector {
         .orElseThrow(() -> new IOException(call.endpoint().path() + " is not simulated"));
   }
 
+  private RepositoryQuery.Listing listing() {
+    List<BackupList.Item> backups = repository.backups();
+    return new RepositoryQuery.Listing(
+        backups,
+        backups.stream()
+            .map(
+                it ->
+                    new RepositoryQuery.ManifestFile(
+                        it.id(),
+                        ContentHash.of(repository.manifest(it.id())),
+                        List.of(it.id().value())))
+            .toList(),
+        0);
+  }
+
   @Override
   public byte[] download(NodeSpec node, ApiCall<?, byte[]> call, int maxBytes) {
-    BackupId id = new BackupId(((RepositoryQuery) call.body().orElseThrow()).snapshot());
-    return JsonCodec.stored(BackupManifest.class).write(repository.manifest(id));
+    return repository.manifest(
+        new BackupId(((RepositoryQuery) call.body().orElseThrow()).snapshot()));
   }
 }

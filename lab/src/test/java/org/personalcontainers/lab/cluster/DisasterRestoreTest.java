@@ -33,8 +33,9 @@ class DisasterRestoreTest {
     cluster.first().shell("mkdir -p /opt/docker/photos && echo cat > /opt/docker/photos/1.jpg");
     cluster.pcctl("user add anna --role admin");
     cluster.pcctl("backup init " + cluster.login());
-    String password =
-        cluster.read(BackupMessages.Credentials.class, "backup sheet").password().orElseThrow();
+    BackupMessages.Credentials sheet =
+        cluster.read(BackupMessages.Credentials.class, "backup passwd --yes");
+    String password = sheet.password().orElseThrow();
 
     List<NodeName> old = lab.nodes().stream().map(RealNode::name).toList();
     String[] names =
@@ -45,7 +46,11 @@ class DisasterRestoreTest {
     bootstrapper.bootstrap();
     CounterApp.loadImages(lab);
     RealNode node = cluster.first();
-    String restore = "cluster restore " + cluster.login() + " --password-file /root/password";
+    String restore =
+        "cluster restore "
+            + cluster.login()
+            + " --password-file /root/password --key-file /root/key";
+    node.shell("echo " + sheet.recoveryKey().orElseThrow() + " > /root/key");
     node.shell("echo wrong > /root/password");
     assertTrue(cluster.refusal(restore).contains("another password"));
     node.shell("echo " + password + " > /root/password");

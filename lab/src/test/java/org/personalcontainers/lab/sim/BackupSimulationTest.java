@@ -33,6 +33,7 @@ import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.lab.sim.world.SimRepository;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.UnknownOutcomeException;
@@ -69,7 +70,10 @@ final class BackupSimulationTest {
     var cluster = new OperationSimulation(seed, SpecUpdater.parseSpec(CLUSTER));
     var credentials =
         new BackupMessages.Credentials(
-            new RepositoryUrl("/mnt/backups"), Optional.empty(), new TreeMap<>());
+            new RepositoryUrl("/mnt/backups"),
+            Optional.empty(),
+            new TreeMap<>(),
+            Optional.of(SimRepository.KEY.value()));
     cluster.request(
         api ->
             new BackupService(api)

@@ -25,6 +25,7 @@ record BackupEndpoints(ApiContext context) {
             request -> backups.status(request.isSet(ApiParameters.COVERAGE))),
         ApiRoute.of(ApiEndpoints.SET_UP_BACKUPS, backups::setUp),
         ApiRoute.of(ApiEndpoints.READ_BACKUP_CREDENTIALS, backups::credentials),
+        ApiRoute.of(ApiEndpoints.CHANGE_BACKUP_PASSWORD, backups::changePassword),
         ApiRoute.of(
             ApiEndpoints.LIST_BACKUPS,
             request -> backups.list(request.isSet(ApiParameters.ALL_CLUSTERS))),

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.BlockStep;
@@ -116,8 +117,16 @@ public final class ReconcilerRuntime implements AutoCloseable {
               .filter(bundle -> bundle.content().equals(install.content()))
               .map(StepPayload::of);
       case HostStep.InstallStorageCertificate install -> issuer.issue(install).map(StepPayload::of);
-      case HostStep.StartJob(_, _, BackgroundJob.Backup _) ->
-          new BackupRecords(store.all()).access().map(StepPayload::of);
+      case HostStep.StartJob(NodeName node, _, BackgroundJob.Backup(BackupJob job, _)) ->
+          new BackupRecords(store.all())
+              .access()
+              .map(
+                  access ->
+                      access.forJob(
+                          job,
+                          store.members().keySet().stream()
+                              .anyMatch(member -> member.node().equals(node))))
+              .map(StepPayload::of);
       case HostStep _, SwarmStep _, StorageStep _ -> Optional.of(StepPayload.NONE);
     };
   }

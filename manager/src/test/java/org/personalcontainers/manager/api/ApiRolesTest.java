@@ -121,6 +121,7 @@ class ApiRolesTest {
       admin PUT /v1/spec/vip
       admin PUT /v1/backup-repository
       admin POST /v1/backup-repository/credentials
+      admin POST /v1/backup-repository/password
       admin GET /v1/backups
       admin POST /v1/backups
       admin POST /v1/restore-tests

@@ -19,7 +19,6 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.BackupFiles;
-import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.core.api.ExecInput;
@@ -268,10 +267,16 @@ public final class AgentEndpoints {
       declare("POST", "/v1/repository", "Create the backup repository")
           .body(RepositoryQuery.class)
           .returns(NoBody.class);
-  public static final ApiEndpoint<RepositoryQuery, BackupList> LIST_BACKUPS =
+  public static final ApiEndpoint<RepositoryQuery, RepositoryQuery.Listing> LIST_BACKUPS =
       declare("POST", "/v1/repository/backups", "List the complete backups")
           .body(RepositoryQuery.class)
-          .returnsLarge(BackupList.class);
+          .returnsLarge(RepositoryQuery.Listing.class);
+
+  public static final ApiEndpoint<RepositoryQuery.PasswordChange, NoBody>
+      CHANGE_REPOSITORY_PASSWORD =
+          declare("POST", "/v1/repository/passwords", "Add or remove a password of the repository")
+              .body(RepositoryQuery.PasswordChange.class)
+              .returns(NoBody.class);
   public static final ApiEndpoint<RepositoryQuery, BackupFiles> LIST_SNAPSHOT_FILES =
       declare("POST", "/v1/repository/files", "List a directory in a snapshot, with names as paths")
           .body(RepositoryQuery.class)

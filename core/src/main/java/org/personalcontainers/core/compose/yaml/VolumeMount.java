@@ -18,6 +18,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.spec.tree.YamlNode;
 
 /**
  * A mount of a named volume or of a path on the nodes, in a source file or a rendered one.
@@ -55,6 +56,19 @@ public record VolumeMount(
     /** A volume with a driver or options, which can be shared, or with a name for each task. */
     CUSTOM,
     PATH
+  }
+
+  /** Returns whether the service can only read the mount. */
+  public boolean isReadOnly(ComposeFile file) {
+    if (!(file.document().at("services", service.name().value(), "volumes").orElse(null)
+        instanceof YamlNode.Sequence mounts)) {
+      return false;
+    }
+    YamlNode item = mounts.items().get(index);
+    return item instanceof YamlNode.Scalar line
+        ? line.text().matches(".*:.*:(.*,)?ro(,.*)?")
+        : item.at("read_only").orElse(null) instanceof YamlNode.Scalar flag
+            && flag.text().equals("true");
   }
 
   /** Returns the mounts of all services. */

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.backup.BackupManifest;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.BackupJob;
@@ -23,9 +25,11 @@ import org.personalcontainers.core.operation.SavedPart;
 
 /** The backup repository. It also tracks which data a restore has begun to overwrite. */
 public final class SimRepository {
+  public static final BackupKey KEY = new BackupKey("aaaaa-bbbbb-ccccc-ddddd-eeeee-fffff");
+
   private final World world;
   private final List<BackupList.Item> backups = new ArrayList<>();
-  private final Map<BackupId, BackupManifest> manifests = new HashMap<>();
+  private final Map<BackupId, byte[]> manifests = new HashMap<>();
   private final Set<DataLocation> partial = new HashSet<>();
   private final Set<String> partialSnapshots = new HashSet<>();
   private Function<BackupJob.SaveManifest, Optional<BackupManifest.Export>> exporter =
@@ -48,7 +52,8 @@ public final class SimRepository {
     return List.copyOf(backups.reversed());
   }
 
-  public BackupManifest manifest(BackupId id) {
+  /** Returns the encrypted manifest. */
+  public byte[] manifest(BackupId id) {
     return Objects.requireNonNull(manifests.get(id));
   }
 
@@ -111,7 +116,8 @@ public final class SimRepository {
                 Optional.of(new SavedPart.Attributes(0, 0, 0)),
                 1,
                 world.stackFiles().size(location),
-                List.of())));
+                List.of(),
+                Optional.empty())));
   }
 
   private JobStatus complete(BackupJob.SaveManifest job) {
@@ -126,7 +132,12 @@ public final class SimRepository {
                 .flatMap(part -> part.snapshots().stream())
                 .anyMatch(partialSnapshots::contains);
     BackupId id = new BackupId(nextSnapshot());
-    manifests.put(id, new BackupManifest(job.stack(), job.revision(), job.images(), parts, export));
+    manifests.put(
+        id,
+        KEY.encrypt(
+            JsonCodec.stored(BackupManifest.class)
+                .write(
+                    new BackupManifest(job.stack(), job.revision(), job.images(), parts, export))));
     backups.add(
         new BackupList.Item(
             id,

@@ -131,7 +131,9 @@ record BackupPlanner(
           .flatMap(BlockPlacement.Claim::target)
           .orElse(next.node());
     }
-    boolean needsManager = next.job() instanceof BackgroundJob.Backup(BackupJob.SaveManifest _, _);
+    boolean needsManager =
+        next.job() instanceof BackgroundJob.Backup(BackupJob job, _)
+            && (job instanceof BackupJob.SaveManifest || job instanceof BackupJob.Forget);
     return Stream.concat(Stream.of(next.node()), input.spec().nodes().keySet().stream())
         .filter(
             node ->

@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.storage.backup;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.personalcontainers.transport.http.StreamedResponse;
 /** Lists and reads the files of one backup. A path starts with the name of a part. */
 public final class BackupBrowser {
   private final RepositoryClient repository;
-  private final BackupId id;
+
   private final BackupManifest manifest;
 
   /**
@@ -39,7 +40,7 @@ public final class BackupBrowser {
 
   public BackupBrowser(ApiContext context, BackupId id) {
     this.repository = RepositoryClient.of(context, RepositoryClient.access(context));
-    this.id = id;
+
     this.manifest = repository.manifest(id);
   }
 
@@ -59,6 +60,9 @@ public final class BackupBrowser {
       return new BackupFiles(
           Stream.concat(parts, Stream.of(entry(configuration(), true, Optional.empty()))).toList(),
           false);
+    }
+    if (path.equals(configuration())) {
+      return new BackupFiles(List.of(entry(path, true, Optional.empty())), false);
     }
     SortedMap<String, BackupFiles.Entry> entries = new TreeMap<>();
     boolean truncated = false;
@@ -92,9 +96,7 @@ public final class BackupBrowser {
 
   /** The overlay comes first. */
   private List<Source> sources(String path) {
-    if (path.equals(configuration())) {
-      return List.of(new Source(id.value(), "/" + path));
-    }
+
     Place place = find(manifest, path);
     SavedPart saved = place.saved();
     return saved.part().dump().isPresent()
@@ -123,6 +125,25 @@ public final class BackupBrowser {
   }
 
   public ServerResponse download(String path) {
+    String text =
+        manifest.stack().isPresent()
+            ? manifest.export().composeFile()
+            : manifest.export().clusterYaml();
+    ServerResponse response =
+        path.equals(configuration())
+            ? ServerResponse.stream(
+                "application/octet-stream",
+                Duration.ofMinutes(2),
+                out -> out.write(text.getBytes(StandardCharsets.UTF_8)))
+            : stream(path);
+    return response.withHeader(
+        "Content-Disposition",
+        "attachment; filename=\""
+            + path.replaceFirst("(?s).*[/:]", "").replaceAll("[^\\w. -]", "_")
+            + "\"");
+  }
+
+  private ServerResponse stream(String path) {
     Source source =
         sources(path).stream()
             .filter(
@@ -134,22 +155,16 @@ public final class BackupBrowser {
             .findFirst()
             .orElseThrow(() -> notFound(path));
     return ServerResponse.stream(
-            "application/octet-stream",
-            Duration.ofMinutes(2),
-            out -> {
-              try (BoundedHttpClient agent = repository.connect();
-                  StreamedResponse file =
-                      repository.open(agent, source.snapshot(), source.path())) {
-                if (file.status() != 200) {
-                  throw new IOException("the agent responded with status " + file.status());
-                }
-                file.body().transferTo(out);
-              }
-            })
-        .withHeader(
-            "Content-Disposition",
-            "attachment; filename=\""
-                + path.replaceFirst("(?s).*[/:]", "").replaceAll("[^\\w. -]", "_")
-                + "\"");
+        "application/octet-stream",
+        Duration.ofMinutes(2),
+        out -> {
+          try (BoundedHttpClient agent = repository.connect();
+              StreamedResponse file = repository.open(agent, source.snapshot(), source.path())) {
+            if (file.status() != 200) {
+              throw new IOException("the agent responded with status " + file.status());
+            }
+            file.body().transferTo(out);
+          }
+        });
   }
 }

@@ -81,7 +81,8 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
         succeed(running, task.action(), progress);
       }
     } catch (ApiException e) {
-      if (e.error().code() == ErrorCode.NO_LEADER || e.error().code() == ErrorCode.UNAVAILABLE) {
+      if (List.of(ErrorCode.NO_LEADER, ErrorCode.UNAVAILABLE, ErrorCode.IN_PROGRESS)
+          .contains(e.error().code())) {
         throw e;
       }
       fail(running, task, e.error().message() + "; " + e.error().remedy());
@@ -120,7 +121,9 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
       case BackupAction.Restore restore -> {
         BackupJobList.Restoration restoration =
             jobs.restoration(
-                repository.manifest(restore.backup()), running.operation().requestedBy());
+                repository.manifest(restore.backup()),
+                restore.backup(),
+                running.operation().requestedBy());
         if (restore.stack().isPresent() && !restore.replaces()) {
           checkNew(jobs);
         }
@@ -257,7 +260,10 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
             progress.results(BackupResult.Tested.class).stream()
                 .anyMatch(BackupResult.Tested::sampled),
             warnings);
-    String message = message(action, progress, success);
+
+    String message =
+        Stream.concat(Stream.of(message(action, progress, success)), progress.notes().stream())
+            .collect(Collectors.joining("; "));
     running.finish(
         Operation.State.SUCCEEDED,
         message,

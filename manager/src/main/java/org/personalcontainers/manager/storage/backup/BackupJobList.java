@@ -17,9 +17,11 @@ import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
+import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -61,17 +63,20 @@ final class BackupJobList {
   private final BackupCoverage coverage;
   private final Optional<StackRevision> current;
   private final List<BackupProgress.Assignment> jobs = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private final List<StackTasks.Task> tasks;
 
   /**
    * What a restore writes.
    *
    * @param stack empty for the shared files
+   * @param untouched the read-only mounts that exist, and are therefore left alone
    */
   record Restoration(
       Optional<StackImport> stack,
       List<BackupJob.RestorePart> parts,
-      List<BlockVolumeGroup> volumes) {}
+      List<BlockVolumeGroup> volumes,
+      List<String> untouched) {}
 
   BackupJobList(ApiContext context, RepositoryClient repository, Optional<StackName> stack) {
     this.context = context;
@@ -103,7 +108,7 @@ final class BackupJobList {
 
   private BackupProgress progress(boolean stops, List<BlockVolumeGroup> volumes) {
     return new BackupProgress(
-        context.clock().instant(), stops, volumes, jobs, List.of(), Optional.empty());
+        context.clock().instant(), stops, volumes, jobs, List.of(), Optional.empty(), notes);
   }
 
   private List<BlockVolumeGroup> currentVolumes() {
@@ -257,6 +262,9 @@ final class BackupJobList {
                         "to make one, run: pcctl backup run"));
     for (SavedPart saved : repository.manifest(last.id()).parts()) {
       if (saved.snapshot().isPresent()) {
+        if (saved.part().location().isEmpty()) {
+          notes.add(saved.part().name() + " was only read, because a restore cannot load it");
+        }
         var job = new BackupJob.TestPart(saved, round);
         add(job, Optional.empty(), nodeOfService(saved.part()), true);
       }
@@ -270,7 +278,14 @@ final class BackupJobList {
       revisions.put(
           name, data.repository().revisions(name).stream().map(StackRevision::number).toList());
     }
-    var job = new BackupJob.Forget(spec.keep(), spec.timeZone(), revisions);
+    BackupRecords.Results results = BackupRecords.of(context).results();
+    // A stack whose backup always fails must not let the repository grow forever.
+    boolean keepsData =
+        BackupRecords.targets(state.stacks()).stream()
+            .anyMatch(
+                target ->
+                    results.backup(target).failure().filter(it -> it.attempts() <= 3).isPresent());
+    var job = new BackupJob.Forget(spec.keep(), spec.timeZone(), revisions, keepsData);
     add(job, Optional.empty(), repository.node(), true);
     return progress(false, List.of());
   }
@@ -345,7 +360,8 @@ final class BackupJobList {
   }
 
   /** Throws if the backup cannot be restored here. Changes nothing. */
-  Restoration restoration(BackupManifest manifest, String actor) {
+  Restoration restoration(BackupManifest manifest, BackupId id, String actor) {
+    notes.addAll(BackupService.unloadedDumps(manifest, id));
     Optional<StackImport> imported =
         stack.map(
             name ->
@@ -360,9 +376,14 @@ final class BackupJobList {
             .map(it -> NamedVolumes.blockGroups(it.revision().stack(), it.name()))
             .orElse(List.of());
     List<BackupJob.RestorePart> parts = new ArrayList<>();
+    List<String> untouched = new ArrayList<>();
     for (SavedPart saved : manifest.parts()) {
       if (saved.snapshot().isPresent() && saved.part().location().isPresent()) {
         BackupPart target = target(saved.part(), imported.map(StackImport::revision));
+        if (imported.filter(it -> isLeftAlone(target, it.revision())).isPresent()) {
+          untouched.add(target.mount());
+          continue;
+        }
         stack.ifPresent(name -> check(name, saved, target.location().orElseThrow(), volumes));
         long imageBytes =
             target.location().orElseThrow() instanceof DataLocation.Block(var volume)
@@ -375,7 +396,22 @@ final class BackupJobList {
         parts.add(new BackupJob.RestorePart(saved, target, stack.isPresent(), imageBytes));
       }
     }
-    return new Restoration(imported, parts, volumes);
+    return new Restoration(imported, parts, volumes, untouched);
+  }
+
+  /**
+   * The stack cannot have changed what it only reads, so its files are someone else's. The answer
+   * must not change once a restore has begun to write there.
+   */
+  private boolean isLeftAlone(BackupPart target, StackRevision revision) {
+    StackName name = stack.orElseThrow();
+    ComposeFile file = revision.renderedServices().file();
+    return target.location().orElseThrow() instanceof DataLocation.Shared shared
+        && VolumeMount.all(file, name).stream()
+            .filter(mount -> data.location(mount).equals(target.location()))
+            .allMatch(mount -> mount.isReadOnly(file))
+        && state.partialData(name).filter(it -> it.mounts().contains(target.mount())).isEmpty()
+        && !new BindSourceUploads(context).isAbsent(shared.path());
   }
 
   private void check(

@@ -59,8 +59,6 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
           "stack-owners",
           "stack-passwords");
 
-  private static final Set<String> KEY_KINDS = Set.of("authority", "key");
-
   /**
    * The results since the repository was set up.
    *
@@ -193,10 +191,7 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
         stack.isPresent()
             ? revision.map(it -> StackRepository.documentsOf(stack.get(), it)).orElse(List.of())
             : documents.keySet().stream()
-                .filter(
-                    name ->
-                        RESTORED_KINDS.contains(kind(name.value()))
-                            || KEY_KINDS.contains(kind(name.value())))
+                .filter(name -> RESTORED_KINDS.contains(kind(name.value())))
                 .toList();
     if (documents.containsKey(StackOwnership.DOCUMENT)) {
       names = Stream.concat(names.stream(), Stream.of(StackOwnership.DOCUMENT)).toList();

@@ -22,6 +22,7 @@ import org.personalcontainers.core.api.BackupStatus;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.backup.RepositoryQuery;
@@ -125,10 +126,15 @@ public record BackupService(ApiContext context) {
             isSame && given.environment().isEmpty()
                 ? old.orElseThrow().environment()
                 : given.environment(),
-            old.map(RepositoryAccess::host).orElse(context.state().ledger().cluster().value()));
+            old.map(RepositoryAccess::host).orElse(context.state().ledger().cluster().value()),
+            given
+                .recoveryKey()
+                .or(() -> old.flatMap(RepositoryAccess::key).map(BackupKey::value))
+                .orElseGet(BackupService::newPassword));
     if (request.isDryRun()) {
       check(access);
-      return new BackupMessages.Credentials(access.repository(), Optional.empty(), new TreeMap<>());
+      return new BackupMessages.Credentials(
+          access.repository(), Optional.empty(), new TreeMap<>(), Optional.empty());
     }
     if (old.isEmpty() && given.password().isEmpty()) {
       // Otherwise a failure could leave a repository whose password nobody has.
@@ -157,13 +163,23 @@ public record BackupService(ApiContext context) {
   }
 
   static RepositoryAccess access(
-      RepositoryUrl url, String password, SortedMap<String, String> environment, String host) {
+      RepositoryUrl url,
+      String password,
+      SortedMap<String, String> environment,
+      String host,
+      String key) {
     try {
       if (password.isBlank() || !password.equals(password.strip())) {
         throw new InvalidValueException(
             "the password is empty, or starts or ends with white space", "check how it was copied");
       }
-      return new RepositoryAccess(url, password, environment, host);
+      if (!key.matches("([a-z0-9]{5}-){5}[a-z0-9]{5}")) {
+        throw new InvalidValueException(
+            "the recovery key is missing, or does not have six groups of five characters",
+            "copy it from the recovery sheet");
+      }
+      return new RepositoryAccess(
+          url, password, environment, host, Optional.of(new BackupKey(key)));
     } catch (InvalidValueException e) {
       throw ApiException.badRequest(e.problem(), e.remedy());
     }
@@ -213,7 +229,7 @@ public record BackupService(ApiContext context) {
   /** Each node backs up its own volumes, so all must reach the same repository. */
   void requireOnAllNodes(RepositoryAccess access, Predicate<RepositoryQuery.Found> isUsable) {
     PlanningInput input = context.lastPass().input();
-    var query = new RepositoryQuery(access);
+    var query = new RepositoryQuery(access.withKey(Optional.empty()));
     var found =
         context
             .agents()
@@ -300,7 +316,48 @@ public record BackupService(ApiContext context) {
 
   private static BackupMessages.Credentials credentials(RepositoryAccess access) {
     return new BackupMessages.Credentials(
-        access.repository(), Optional.of(access.password()), access.environment());
+        access.repository(),
+        Optional.of(access.password()),
+        access.environment(),
+        access.key().map(BackupKey::value));
+  }
+
+  /** Both passwords work until the new one is stored, so an interruption locks nobody out. */
+  public BackupMessages.Credentials changePassword(RequestContext request)
+      throws InterruptedException {
+    context.lastPass();
+    RepositoryAccess old = RepositoryClient.access(context);
+    if (context.state().spec().isPaused()
+        || !context.state().ledger().operations().running(OperationTask.Backup.class).isEmpty()) {
+      throw ApiException.conflict(
+          "an operation or the original of this cluster may be using the repository",
+          "wait for the operations, or resume the cluster; see: pcctl cluster status");
+    }
+    if (request.isDryRun()) {
+      return new BackupMessages.Credentials(
+          old.repository(), Optional.empty(), new TreeMap<>(), Optional.empty());
+    }
+    RepositoryAccess next = old.withPassword(newPassword());
+    RepositoryClient repository = RepositoryClient.of(context, old);
+    repository.send(
+        AgentEndpoints.CHANGE_REPOSITORY_PASSWORD,
+        new RepositoryQuery.PasswordChange(old, next.password(), true));
+    context.write(BackupRecords.of(context).write(next));
+    context.recordEvent(
+        request,
+        EventType.BACKUP_REPOSITORY_SET,
+        EventSubject.CLUSTER,
+        "changed the password of the backup repository");
+    try {
+      repository.send(
+          AgentEndpoints.CHANGE_REPOSITORY_PASSWORD,
+          new RepositoryQuery.PasswordChange(next, old.password(), false));
+    } catch (ApiException e) {
+      throw ApiException.unprocessable(
+          "the cluster has a new password, but the old one may still work: " + e.error().message(),
+          "print the new sheet with pcctl backup sheet, and remove the old password on the server with: restic key remove");
+    }
+    return credentials(next);
   }
 
   public BackupList list(boolean allClusters) {
@@ -416,7 +473,7 @@ public record BackupService(ApiContext context) {
           "stack \"" + stack.orElseThrow() + "\" exists already",
           "choose another name, or remove that stack");
     }
-    BackupJobList.Restoration restoration = jobs.restoration(manifest, request.actor());
+    BackupJobList.Restoration restoration = jobs.restoration(manifest, id, request.actor());
     boolean replaces = jobs.isDeployed() || !jobs.existing(restoration).isEmpty();
     var action =
         new BackupAction.Restore(
@@ -441,11 +498,28 @@ public record BackupService(ApiContext context) {
         warnings(action, manifest, restoration));
   }
 
+  static List<String> unloadedDumps(BackupManifest manifest, BackupId id) {
+    return manifest.parts().stream()
+        .filter(saved -> saved.part().location().isEmpty())
+        .map(
+            saved ->
+                "%s is not loaded automatically; to get it, run: pcctl backup download %s %1$s"
+                    .formatted(saved.part().name(), id))
+        .toList();
+  }
+
   private List<String> warnings(
       BackupAction.Restore action, BackupManifest manifest, BackupJobList.Restoration restoration) {
     List<String> warnings =
         new ArrayList<>(restoration.stack().map(StackImport::warnings).orElse(List.of()));
     manifest.parts().forEach(part -> warnings.addAll(part.warnings()));
+    restoration
+        .untouched()
+        .forEach(
+            mount ->
+                warnings.add(
+                    "%s is read-only, and is left as it is; to restore it too, move its directory away first"
+                        .formatted(mount)));
     for (BackupJob.RestorePart part : restoration.parts()) {
       if (action.replaces()
           && part.deletes()
@@ -458,14 +532,7 @@ public record BackupService(ApiContext context) {
                 .formatted(shared.path()));
       }
     }
-    manifest.parts().stream()
-        .filter(saved -> saved.part().location().isEmpty())
-        .map(saved -> saved.part().name())
-        .forEach(
-            dump ->
-                warnings.add(
-                    "%s is not loaded automatically; to get it, run: pcctl backup download %s %1$s"
-                        .formatted(dump, action.backup())));
+    warnings.addAll(unloadedDumps(manifest, action.backup()));
     return warnings;
   }
 }

@@ -59,12 +59,17 @@ public record ClusterRestorer(ApiContext context) {
     BackupMessages.Credentials given = options.credentials();
     RepositoryAccess unnamed =
         BackupService.access(
-            given.repository(), given.password().orElse(""), given.environment(), "");
+            given.repository(),
+            given.password().orElse(""),
+            given.environment(),
+            "",
+            given.recoveryKey().orElse(""));
     RepositoryClient repository = RepositoryClient.of(context, unnamed);
     repository.requireReady();
     BackupService service = new BackupService(context);
     service.requireOnAllNodes(unnamed, found -> found.state() == RepositoryQuery.State.READY);
-    List<BackupList.Item> all = select(repository.backups(), options);
+    RepositoryQuery.Listing listing = repository.list();
+    List<BackupList.Item> all = select(listing.backups(), options);
     BackupList.Item own =
         all.stream()
             .filter(it -> it.stack().isEmpty())
@@ -73,7 +78,9 @@ public record ClusterRestorer(ApiContext context) {
                 () ->
                     ApiException.notFound(
                         "the repository has no complete backup of a cluster",
-                        "check the location, the cluster and the time"));
+                        listing.unverified() > 0
+                            ? "it has backups with another recovery key; check the key"
+                            : "check the location, the cluster and the time"));
     BackupManifest manifest = repository.manifest(own.id());
     List<String> warnings = new ArrayList<>();
     ClusterSpec old = SpecUpdater.parseSpec(manifest.export().clusterYaml());
@@ -90,7 +97,11 @@ public record ClusterRestorer(ApiContext context) {
       addDocuments(manifest.export().documents());
       var access =
           new RepositoryAccess(
-              unnamed.repository(), unnamed.password(), unnamed.environment(), own.cluster());
+              unnamed.repository(),
+              unnamed.password(),
+              unnamed.environment(),
+              own.cluster(),
+              unnamed.key());
       configure(request, access, current, spec);
     }
     List<BackupAction> actions =

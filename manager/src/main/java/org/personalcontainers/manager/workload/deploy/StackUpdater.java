@@ -401,7 +401,15 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
           name, outcome, desired.content(), services, warnings, diff(revision));
     }
     lookup.checkObserved();
-    boolean backsUp = !apiRequest.isSet(ApiParameters.NO_BACKUP) && needsBackup(revision);
+    boolean wantsBackup = !apiRequest.isSet(ApiParameters.NO_BACKUP) && needsBackup(revision);
+    // The database of a deployment that has not passed its health check may give no dump.
+    boolean backsUp =
+        wantsBackup && lookup.running().stream().allMatch(DesiredStack.Running::hasPassed);
+    List<String> allWarnings = new ArrayList<>(warnings);
+    if (wantsBackup && !backsUp) {
+      allWarnings.add(
+          "the stack was not backed up first, because its last deployment has not passed its health check");
+    }
     AtomicReference<Optional<OperationId>> backup = new AtomicReference<>(Optional.empty());
     context.changeReadingStore(
         state -> {
@@ -425,15 +433,13 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                   context.clock().instant()),
               List.of(StackRepository.of(context).writePending(name, revision)));
         });
-    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings)
+    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, allWarnings)
         .withBackup(Objects.requireNonNull(backup.get()));
   }
 
-  /** The database of a deployment that has not passed its health check may give no dump. */
   private boolean needsBackup(StackRevision next) {
     ClusterState state = context.state();
     return state.spec().backup().filter(backup -> !backup.paused()).isPresent()
-        && lookup.running().stream().allMatch(DesiredStack.Running::hasPassed)
         && effectiveRevision()
             .filter(current -> !current.isSameVersion(next))
             .map(
