@@ -104,7 +104,11 @@ public final class HostFactCollector {
         isUfwBlocking(routes.ifKnown().orElse(List.of())),
         clock,
         glusterVersion,
-        glusterUsage);
+        glusterUsage,
+        // The checks before a bootstrap skip the versions.
+        glusterVersion
+            .flatMap(_ -> output("restic", "version").ifKnown())
+            .map(text -> text.replaceFirst("(?s)^\\S+ (\\S+).*", "$1")));
   }
 
   private boolean isUfwBlocking(List<HostFacts.Route> routes) {

@@ -109,6 +109,12 @@ public final class JoinCoordinator implements AutoCloseable {
     if (membership.state() instanceof MembershipState.Member(JoinAdmission admission)) {
       resumeMembership(admission);
     }
+    if (joinFile.isEmpty() && !(membership.state() instanceof MembershipState.Member)) {
+      config
+          .log()
+          .accept(
+              "this node has no valid join.yml with a join key, so it asks no cluster to admit it");
+    }
     this.connector = new TlsJoinConnector(() -> selfSignedTls, config.address());
     this.joinClient = joinFile.map(this::createClient);
   }

@@ -35,6 +35,7 @@ import org.personalcontainers.core.api.PushedImage;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
@@ -211,7 +212,7 @@ public final class ImageLoader {
           image.layers().stream().skip(firstLayer).mapToLong(List::size).sum()
               * PushedImage.CHUNK_BYTES;
       // Docker copies the archive, and then unpacks it.
-      if (Files.getFileStore(scratch).getUsableSpace() < 3 * bytes + (512 << 20)) {
+      if (Files.getFileStore(scratch).getUsableSpace() < 3 * bytes + DataUsage.RESERVE_BYTES) {
         return Optional.of("the system disk has too little free space");
       }
       directory.assemble(image.config(), scratch.resolve("config"));
@@ -219,6 +220,10 @@ public final class ImageLoader {
           IntStream.range(0, image.layers().size()).mapToObj(i -> i + ".tar").toList();
       for (int i = firstLayer; i < layers.size(); i++) {
         directory.assemble(image.layers().get(i), scratch.resolve(layers.get(i)));
+      }
+      Optional<String> tooLarge = checkUnpackedSize(2 * bytes);
+      if (tooLarge.isPresent()) {
+        return tooLarge;
       }
       DockerApiClient.JSON.writeValue(
           scratch.resolve("manifest.json").toFile(),
@@ -236,12 +241,41 @@ public final class ImageLoader {
       return switch (new ProcessCommandRunner(List.of())
           .run(Duration.ofMinutes(30), List.of("sh", "-c", script, scratch.toString()))) {
         case CommandRunner.Exited exited ->
-            Optional.of(exited.stderr().strip()).filter(_ -> exited.exitCode() != 0);
+            // With the containerd store, Docker exits with 0 although it could not unpack the
+            // image.
+            exited.exitCode() != 0
+                ? Optional.of(exited.stderr().strip())
+                : exited
+                    .stdout()
+                    .lines()
+                    .filter(line -> line.startsWith("Error unpacking"))
+                    .findFirst();
         case CommandRunner.Failed failed -> Optional.of(failed.reason());
       };
     } finally {
       UploadStaging.deleteTree(scratch);
     }
+  }
+
+  /** A layer can be compressed, or have sparse files. Each entry takes at least one block. */
+  private Optional<String> checkUnpackedSize(long archiveBytes) throws IOException {
+    long space =
+        Files.getFileStore(scratch).getUsableSpace() - archiveBytes - DataUsage.RESERVE_BYTES;
+    String script =
+"""
+set -o pipefail; shopt -s nullglob; cd "$0"
+for layer in *.tar; do tar --numeric-owner -tvf "$layer" || exit; done |
+  awk -v space="$1" '(total += $3 + 4096) > space { print "the system disk has too little space for the unpacked image"; exit 1 }'
+""";
+    return switch (new ProcessCommandRunner(List.of())
+        .run(
+            Duration.ofMinutes(30),
+            List.of("bash", "-c", script, scratch.toString(), String.valueOf(space)))) {
+      case CommandRunner.Exited exited ->
+          Optional.of((exited.stdout().isBlank() ? exited.stderr() : exited.stdout()).strip())
+              .filter(_ -> exited.exitCode() != 0);
+      case CommandRunner.Failed failed -> Optional.of(failed.reason());
+    };
   }
 
   /** The pushed images on a volume. A file appears only when it is complete, and never changes. */

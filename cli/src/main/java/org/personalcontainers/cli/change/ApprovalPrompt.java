@@ -17,9 +17,20 @@ public record ApprovalPrompt(Invocation cli) {
 
   /** Asks the user for confirmation. Throws if there is no terminal. */
   public boolean confirm(ApprovalList.Approval approval) {
-    String risk = approval.impact() == Impact.DEFERRABLE ? "interrupt services" : "destroy data";
-    cli.warn("this step can " + risk + ": " + approval.text());
-    return cli.confirm("Approve this step in cluster " + cli.client().cluster() + "?");
+    return confirm(List.of(approval));
+  }
+
+  /** Shows all steps, and asks once. */
+  public boolean confirm(List<ApprovalList.Approval> approvals) {
+    for (ApprovalList.Approval approval : approvals) {
+      String risk = approval.impact() == Impact.DEFERRABLE ? "interrupt services" : "destroy data";
+      cli.warn("this step can " + risk + ": " + approval.text());
+    }
+    return cli.confirm(
+        "Approve %s in cluster %s?"
+            .formatted(
+                approvals.size() == 1 ? "this step" : "these " + approvals.size() + " steps",
+                cli.client().cluster()));
   }
 
   /** Grants the approval and returns it. */

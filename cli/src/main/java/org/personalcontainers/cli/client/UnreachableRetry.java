@@ -40,7 +40,7 @@ public final class UnreachableRetry {
     }
   }
 
-  static void pause(Duration delay) {
+  public static void pause(Duration delay) {
     try {
       Thread.sleep(delay);
     } catch (InterruptedException e) {

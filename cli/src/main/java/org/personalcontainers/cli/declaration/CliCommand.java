@@ -126,6 +126,10 @@ public final class CliCommand implements CommandTreeEntry {
 
   /** Sets the action. It throws a {@link CliException} for invalid input and failures. */
   public CliCommand runs(Function<Invocation, ExitCode> action) {
+    // A script can pass --yes to every command that changes something, also if it asks nothing.
+    if (spec.findOption(CliOptions.DRY_RUN) != null && spec.findOption(CliOptions.YES) == null) {
+      spec.addOption(CliOptions.yes().toBuilder().hidden(true).build());
+    }
     this.action = Optional.of(action);
     return this;
   }

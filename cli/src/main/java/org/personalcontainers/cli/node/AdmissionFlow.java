@@ -119,7 +119,7 @@ record AdmissionFlow(
                     "no pending join request from node \""
                         + name
                         + "\"\n"
-                        + "To list pending nodes, run: pcctl node ls; to see why the request is"
-                        + " missing, run on that node: journalctl -u personal-containers-agent"));
+                        + "A new or reinstalled machine needs join.yml with a join key; see docs/guides/nodes.md.\n"
+                        + "To list pending nodes, run: pcctl node ls; to see why the request is missing, run on that node: journalctl -u personal-containers-agent"));
   }
 }

@@ -13,12 +13,12 @@ import org.personalcontainers.core.spec.NodeName;
 
 /**
  * Prompts for the destructive steps that follow a node replacement, such as discarding the old
- * bricks. Each step needs its own approval; confirming the new machine or passing {@code --yes}
- * does not approve them.
+ * bricks. One answer approves the steps that are shown together; confirming the new machine or
+ * passing {@code --yes} does not approve them.
  */
 record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, OutputFormat format) {
   /**
-   * Prompts for each pending approval, and repeats if granting them leads to new ones. Succeeds if
+   * Prompts for the pending approvals, and repeats if granting them leads to new ones. Succeeds if
    * the user approved all of them.
    *
    * @param watchResult the result of the preceding watch
@@ -60,9 +60,11 @@ record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, Output
     if (approvals.cli().isSet(CliOptions.YES)) {
       return false;
     }
-    List<ApprovalList.Approval> confirmed = pending.stream().filter(approvals::confirm).toList();
-    confirmed.forEach(this::grant);
-    return confirmed.size() == pending.size();
+    boolean confirmed = approvals.confirm(pending);
+    if (confirmed) {
+      pending.forEach(this::grant);
+    }
+    return confirmed;
   }
 
   /**

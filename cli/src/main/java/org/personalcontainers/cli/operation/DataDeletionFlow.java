@@ -24,7 +24,7 @@ public record DataDeletionFlow(Invocation cli) {
   public ExitCode run(ApiCall<?, OperationList.Item> call, OperationList.Item preview) {
     OperationList.Item started = cli.send(call);
     OperationWatcher watcher = new OperationWatcher(cli);
-    return started.description().equals(preview.description())
+    return started.deletes().equals(preview.deletes())
         ? watcher.watchConfirmed(started.id())
         : watcher.watch(started.id());
   }

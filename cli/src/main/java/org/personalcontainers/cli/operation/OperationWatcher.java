@@ -2,16 +2,21 @@ package org.personalcontainers.cli.operation;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.change.InterruptNotice;
 import org.personalcontainers.cli.change.LongPoller;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.client.Invocation;
+import org.personalcontainers.cli.client.UnreachableRetry;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApprovalList;
@@ -27,6 +32,7 @@ import org.personalcontainers.core.operation.OperationId;
  */
 public record OperationWatcher(Invocation cli) {
   private static final Duration LONG_POLL = Duration.ofSeconds(5);
+  private static final Duration BACKUP_POLL_INTERVAL = Duration.ofMillis(400);
   private static final Duration REBOOT_TIME = Duration.ofMinutes(15);
 
   /**
@@ -44,6 +50,11 @@ public record OperationWatcher(Invocation cli) {
 
   /** Follows operations that run in turn, and returns the first exit code that is not 0. */
   public ExitCode watchAll(List<OperationList.Item> operations, boolean confirmed) {
+    if (!operations.isEmpty()
+        && !cli.isSet(CliOptions.NO_WAIT)
+        && operations.stream().allMatch(it -> it.kind().usesRepository())) {
+      return firstFailure(followBackups(operations, confirmed));
+    }
     List<OperationList.Item> results = new ArrayList<>();
     for (OperationList.Item each : operations) {
       boolean waits = !cli.isSet(CliOptions.NO_WAIT);
@@ -61,13 +72,110 @@ public record OperationWatcher(Invocation cli) {
             cli);
       }
     }
+    ExitCode code = firstFailure(results);
+    return cli.isSet(CliOptions.NO_WAIT) ? ExitCode.SUCCESS : code;
+  }
+
+  /** Also prints the results as JSON or YAML. */
+  private ExitCode firstFailure(List<OperationList.Item> results) {
     cli.print(new OperationList(results));
     return results.stream()
-        .filter(_ -> !cli.isSet(CliOptions.NO_WAIT))
         .map(OperationWatcher::exitCode)
         .filter(code -> code != ExitCode.SUCCESS)
         .findFirst()
         .orElse(ExitCode.SUCCESS);
+  }
+
+  /**
+   * A terminal gets one updating line for each stack, and a pipe one line for each finished part.
+   */
+  private List<OperationList.Item> followBackups(
+      List<OperationList.Item> started, boolean confirmed) {
+    ProgressDisplay progress = new ProgressDisplay(cli.console(), cli.format());
+    String resumeHint =
+        "The operations continue in the background. To list them, run: "
+            + cli.client().withContext("pcctl operation ls");
+    var poller =
+        new LongPoller<>(cli.client(), ApiEndpoints.LIST_OPERATIONS.call(), progress, resumeHint);
+    BackupProgressText text = new BackupProgressText();
+    SequencedSet<String> finished = new LinkedHashSet<>();
+    List<OperationList.Item> items = new ArrayList<>(started);
+    int width =
+        items.stream().mapToInt(it -> BackupProgressText.name(it).length()).max().orElseThrow();
+    long start = System.nanoTime();
+    try (var _ = new InterruptNotice(progress, resumeHint)) {
+      boolean continues = true;
+      while (continues) {
+        List<OperationList.Item> all = poller.next(poller.request()).operations();
+        items.replaceAll(
+            old ->
+                all.stream()
+                    .filter(it -> it.id().equals(old.id()))
+                    .findFirst()
+                    .orElseGet(
+                        () ->
+                            old.state() == Operation.State.RUNNING
+                                ? cli.send(
+                                    ApiEndpoints.GET_OPERATION.with(
+                                        ApiParameters.OPERATION, old.id()))
+                                : old));
+        continues =
+            items.stream().anyMatch(it -> it.state() == Operation.State.RUNNING)
+                && items.stream()
+                    .allMatch(
+                        item ->
+                            approve(
+                                item,
+                                progress,
+                                approval ->
+                                    confirmed
+                                        && approval.operation().equals(Optional.of(item.id()))));
+        Duration now = Duration.ofNanos(System.nanoTime());
+        for (OperationList.Item item : items) {
+          Stream.concat(
+                  item.finishedParts().stream(),
+                  Stream.of(BackupProgressText.result(item))
+                      .filter(_ -> item.state() != Operation.State.RUNNING))
+              .forEach(
+                  line ->
+                      finished.add(
+                          TerminalSanitizer.sanitize(BackupProgressText.name(item) + ": " + line)));
+        }
+        if (cli.console().isTerminal()) {
+          progress.showLines(
+              items.stream()
+                  .map(
+                      it ->
+                          new ProgressDisplay.Line(
+                              BackupProgressText.name(it),
+                              width,
+                              TerminalSanitizer.sanitize(text.status(it, now))))
+                  .toList());
+        } else {
+          progress.show(List.copyOf(finished));
+        }
+        if (continues) {
+          UnreachableRetry.pause(BACKUP_POLL_INTERVAL);
+        }
+      }
+    }
+    if (cli.printsTables()) {
+      // The updating lines are cut off at the edge of the terminal.
+      if (cli.console().isTerminal()) {
+        progress.show(List.of());
+      }
+      items.stream()
+          .filter(it -> cli.console().isTerminal() || it.state() == Operation.State.RUNNING)
+          .forEach(
+              it ->
+                  cli.out()
+                      .println(
+                          TerminalSanitizer.sanitize(
+                              BackupProgressText.name(it) + ": " + BackupProgressText.result(it))));
+      cli.out()
+          .println(BackupProgressText.summary(items, Duration.ofNanos(System.nanoTime() - start)));
+    }
+    return items;
   }
 
   private ExitCode report(OperationList.Item last) {

@@ -3,9 +3,12 @@ package org.personalcontainers.core.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationProgress;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.spec.VolumeName;
 
 /** The running operations and the most recent finished ones, oldest first. */
@@ -32,7 +35,12 @@ public record OperationList(List<Item> operations) {
     MAINTAIN_NODES,
     REBALANCE,
     VERIFY_VOLUME,
-    RESOLVE_VOLUME
+    RESOLVE_VOLUME;
+
+    /** The progress of these is in bytes. */
+    public boolean usesRepository() {
+      return this == BACK_UP || this == RESTORE || this == TEST_RESTORE || this == PRUNE_BACKUPS;
+    }
   }
 
   /**
@@ -43,6 +51,9 @@ public record OperationList(List<Item> operations) {
    * @param revision the spec revision at which it started or, once it has finished, ended
    * @param waiting what a running operation is waiting for, including its approvals
    * @param hash changes whenever another field changes
+   * @param stack the stack that it works on
+   * @param finishedParts the parts that a running backup or restore has completed
+   * @param deletes the data that it deletes
    */
   public record Item(
       OperationId id,
@@ -58,7 +69,10 @@ public record OperationList(List<Item> operations) {
       Optional<String> message,
       boolean cancelable,
       List<PlanResponse.Wait> waiting,
-      String hash) {
+      String hash,
+      Optional<StackName> stack,
+      @StoredDefault("[]") List<String> finishedParts,
+      @StoredDefault("[]") List<DataLocation> deletes) {
     public Item {
       waiting = List.copyOf(waiting);
     }

@@ -79,6 +79,7 @@ public record HostChecks(
                 dockerVersion(),
                 dockerConfig(),
                 glusterVersion()));
+    facts.resticVersion().map(this::resticVersion).ifPresent(results::add);
     if (!member && hasClusterData()) {
       results.add(lostIdentity());
     } else if (!member) {
@@ -294,6 +295,18 @@ public record HostChecks(
             "GlusterFS " + number + " " + GLUSTER_PROBLEMS.get(number) + ".",
             "Upgrade the package glusterfs-server.")
         : check.passed("GlusterFS " + number + " is supported.");
+  }
+
+  /** Ubuntu 24.04 has 0.16. restic's own build can update itself. */
+  private DiagnosticResult resticVersion(String version) {
+    DiagnosticCheck check = check("restic-version");
+    return version.matches("0\\.([0-9]|1[0-6])\\..*")
+        ? check.warning(
+            "restic " + version + " is too old for backups, which need 0.17.",
+            "On this node, run:\n"
+                + "curl -fL https://github.com/restic/restic/releases/download/v0.18.0/restic_0.18.0_linux_$(dpkg --print-architecture).bz2 | bunzip2 > restic\n"
+                + "sudo install restic /usr/local/bin/restic && sudo restic self-update")
+        : check.passed("restic " + version + " is supported.");
   }
 
   /** The record of the membership is deleted together with the identity. */

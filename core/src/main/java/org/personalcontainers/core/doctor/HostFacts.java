@@ -34,7 +34,8 @@ public record HostFacts(
     boolean ufwUnconfigured,
     Optional<MachineStatus.ClockSync> clock,
     Optional<String> glusterVersion,
-    Optional<GlusterUsage> glusterUsage) {
+    Optional<GlusterUsage> glusterUsage,
+    Optional<String> resticVersion) {
 
   /**
    * What an adoption must know about the volumes of a node that has not joined.

@@ -65,6 +65,24 @@ public record BackupProgress(
         .toList();
   }
 
+  /** Returns a phrase such as "saved db.sql" for each part that is complete. */
+  public List<String> finishedParts() {
+    return jobs.stream()
+        .limit(results.size())
+        .flatMap(
+            it ->
+                switch (it.job()) {
+                  case BackgroundJob.Backup(BackupJob.SavePart job, _) ->
+                      Stream.of("saved " + job.part().name());
+                  case BackgroundJob.Backup(BackupJob.RestorePart job, _) ->
+                      Stream.of("restored " + job.saved().part().name());
+                  case BackgroundJob.Backup(BackupJob.TestPart job, _) ->
+                      Stream.of("verified " + job.saved().part().name());
+                  default -> Stream.<String>empty();
+                })
+        .toList();
+  }
+
   public BackupProgress with(JobStatus outcome) {
     List<String> all = new ArrayList<>(results);
     if (outcome instanceof JobStatus.Succeeded(String result)) {

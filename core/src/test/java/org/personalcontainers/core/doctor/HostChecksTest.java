@@ -91,6 +91,7 @@ class HostChecksTest {
                     ? MachineStatus.ClockSync.SYNCHRONIZED
                     : MachineStatus.ClockSync.UNSYNCHRONIZED),
             Optional.of(gluster),
+            Optional.empty(),
             Optional.empty());
     return new HostChecks(node, facts, DiagnosticRequest.withoutSpec(node), member)
         .evaluate().stream().filter(result -> result.remedy().isPresent()).toList();

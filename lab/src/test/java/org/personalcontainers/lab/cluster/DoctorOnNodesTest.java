@@ -89,6 +89,7 @@ class DoctorOnNodesTest {
             "ports-in-use",
             "docker-config",
             "gluster-version",
+            "restic-version",
             "ports",
             "overlay",
             "service-dns",

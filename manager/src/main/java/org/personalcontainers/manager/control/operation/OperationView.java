@@ -8,14 +8,17 @@ import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.BackupProgress;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationProgress;
+import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.preview.PlanView;
 
 /** Builds the API representation of operations. The plan supplies their progress. */
@@ -98,6 +101,13 @@ public record OperationView(Ledger ledger, Plan plan) {
         cancelable,
         waiting,
         Integer.toHexString(
-            List.of(operation, progress, waiting, cancelable).toString().hashCode()));
+            List.of(operation, progress, waiting, cancelable).toString().hashCode()),
+        operation.task().scope() instanceof OperationScope.OfStack(StackName stack)
+            ? Optional.of(stack)
+            : Optional.empty(),
+        operation.task() instanceof OperationTask.Backup task
+            ? task.progress().map(BackupProgress::finishedParts).orElse(List.of())
+            : List.of(),
+        operation.task() instanceof OperationTask.DeleteData task ? task.locations() : List.of());
   }
 }

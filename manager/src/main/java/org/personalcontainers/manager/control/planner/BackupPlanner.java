@@ -66,7 +66,7 @@ record BackupPlanner(
       task.progress()
           .get()
           .next()
-          .ifPresentOrElse(this::run, () -> steps.progress("saving the result", 0, 0));
+          .ifPresentOrElse(this::run, () -> steps.progress("finishing", 0, 0));
     }
   }
 

@@ -203,7 +203,8 @@ final class AdoptionTest {
             false,
             Optional.empty(),
             Optional.empty(),
-            Optional.of(new HostFacts.GlusterUsage(clients, splitBrain)));
+            Optional.of(new HostFacts.GlusterUsage(clients, splitBrain)),
+            Optional.empty());
     String json =
         new String(
             AgentProtocol.write(new Observation.Reachable(status, List.of())),

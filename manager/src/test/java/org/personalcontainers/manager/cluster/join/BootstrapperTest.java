@@ -120,6 +120,7 @@ class BootstrapperTest {
             false,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
 
     var ready =
