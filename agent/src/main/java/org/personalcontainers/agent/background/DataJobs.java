@@ -117,7 +117,9 @@ final class DataJobs {
     Path from = directory(job.from());
     requireDirectory(from);
     Path to = create(job.to());
-    FileTreeCopy copy = new FileTreeCopy(from, to, context);
+    FileTreeCopy copy =
+        new FileTreeCopy(
+            from, to, context, List.of(Sandbox.reading(from).andWriting(to).command()));
     FileStore disk = Files.getFileStore(to);
     long free = disk.getUsableSpace();
     try (var timer = Executors.newSingleThreadScheduledExecutor()) {
@@ -299,7 +301,7 @@ final class DataJobs {
   }
 
   /** Copies a directory with rsync: owners, modes, ACLs, extended attributes, links and holes. */
-  record FileTreeCopy(Path from, Path to, JobContext context) {
+  record FileTreeCopy(Path from, Path to, JobContext context, List<String> sandbox) {
     /** The filters omit attributes that belong to a file system or a host, and not to the file. */
     private static final List<String> RSYNC =
         List.of(
@@ -339,10 +341,11 @@ final class DataJobs {
     }
 
     private String rsync(String... options) throws IOException {
-      List<String> argv = new ArrayList<>(RSYNC);
+      List<String> argv = new ArrayList<>(sandbox);
+      argv.addAll(RSYNC);
       argv.addAll(List.of(options));
       argv.addAll(List.of(from + "/", to + "/"));
-      return context.run(Sandbox.reading(from).andWriting(to).command(argv.toArray(String[]::new)));
+      return context.run(argv.toArray(String[]::new));
     }
   }
 }

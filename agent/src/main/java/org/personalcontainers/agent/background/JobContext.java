@@ -22,7 +22,7 @@ public interface JobContext {
       case CommandRunner.Exited exited ->
           throw new IOException(
               "%s failed with exit code %d: %s"
-                  .formatted(argv[0], exited.exitCode(), exited.stderr().strip()));
+                  .formatted(Sandbox.program(argv), exited.exitCode(), exited.stderr().strip()));
       case CommandRunner.Failed failed -> throw new IOException(failed.reason());
     };
   }

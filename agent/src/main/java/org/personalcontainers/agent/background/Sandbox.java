@@ -72,6 +72,12 @@ record Sandbox(List<String> mounts) {
     return restic.withPrefix(List.of(all.command()));
   }
 
+  /** Returns the name of the program that a command runs, inside a sandbox or not. */
+  static String program(String... command) {
+    List<String> words = List.of(command);
+    return words.contains(SCRIPT) ? words.get(words.indexOf("--") + 1) : words.getFirst();
+  }
+
   String[] command(String... program) {
     return Stream.of(
             Stream.of("unshare", "--mount", "sh", "-ec", SCRIPT, "sh"),

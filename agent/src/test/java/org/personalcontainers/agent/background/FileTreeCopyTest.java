@@ -25,6 +25,9 @@ final class FileTreeCopyTest implements JobContext {
   private FileTreeCopy copy;
 
   @Override
+  public void includeProcess(long pid) {}
+
+  @Override
   public void progress(long done, long total) {}
 
   @Override
@@ -58,7 +61,7 @@ final class FileTreeCopyTest implements JobContext {
         "mkdir -p from/sub to; chmod 700 from; cd from; echo data > sub/file; chmod 640 sub/file;"
             + " ln sub/file hard; ln -s /etc/passwd soft; truncate -s 64M sparse; echo end >> sparse");
     Files.setAttribute(directory.resolve("from/hard"), "user:tag", new byte[] {1});
-    copy = new FileTreeCopy(directory.resolve("from"), directory.resolve("to"), this);
+    copy = new FileTreeCopy(directory.resolve("from"), directory.resolve("to"), this, List.of());
     copy.copy();
   }
 

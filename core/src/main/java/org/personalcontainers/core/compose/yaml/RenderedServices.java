@@ -20,6 +20,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
@@ -72,7 +73,7 @@ public record RenderedServices(ComposeFile file) {
         || file.deploySetting(service, "restart_policy", "condition").equals(Optional.of("none"));
   }
 
-  public Optional<JobSchedule> schedule(ServiceName service) {
+  public Optional<Schedule> schedule(ServiceName service) {
     return Optional.ofNullable(file.services().get(service)).flatMap(JobSchedule::of);
   }
 
