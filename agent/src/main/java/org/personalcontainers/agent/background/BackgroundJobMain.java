@@ -15,6 +15,7 @@ import org.personalcontainers.agent.mount.MountRemover;
 import org.personalcontainers.agent.mount.MountServerUpdater;
 import org.personalcontainers.agent.system.AptPackages;
 import org.personalcontainers.agent.system.JobFiles;
+import org.personalcontainers.core.json.BackupResults;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -168,9 +169,9 @@ public final class BackgroundJobMain implements JobContext {
         throws IOException, InterruptedException {
       return switch (files.input(id)) {
         case BackgroundJob.Backup backup ->
-            new BackupJobs(context, id, files.access(id), Path.of(JobFiles.scratch(id, backup)))
-                .run(backup.job())
-                .encode();
+            BackupResults.encode(
+                new BackupJobs(context, id, files.access(id), Path.of(JobFiles.scratch(id, backup)))
+                    .run(backup.job()));
         case BackgroundJob.UnmountVolume unmount -> {
           new MountRemover(Path.of("/"), context.runner()).remove(unmount.sources());
           yield "";

@@ -7,6 +7,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.json.BackupResults;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupId;
@@ -125,12 +127,16 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
   /** Succeeds only if the repository then lists the manifest and every part. */
   private BackupId saveManifest(BackupJob.SaveManifest job)
       throws IOException, InterruptedException {
-    List<SavedPart> parts = job.savedParts();
+    List<SavedPart> parts = BackupResults.savedParts(job);
     BackupManifest.Export export = export(job);
     Path directory = Files.createDirectories(Path.of(JobFiles.secrets(id), "manifest"));
     var manifest = new BackupManifest(job.stack(), job.revision(), job.images(), parts, export);
     byte[] file =
-        access.requireKey().encrypt(JsonCodec.stored(BackupManifest.class).write(manifest));
+        access
+            .requireKey()
+            .encrypt(
+                JsonCodec.stored(BackupManifest.class).write(manifest),
+                new SecureRandom().nextLong());
     Files.write(Path.of(directory + BackupManifest.FILE), file);
     List<String> tags =
         ResticSnapshot.tags(
@@ -203,7 +209,7 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
       Path disk =
           DataJobs.nearestExisting(isNewStore ? Path.of(VolumeSpec.DEFAULT_MOUNT.value()) : path);
       FileStore store = Files.getFileStore(disk);
-      long total = required.merge(store, part.missingBytes(existing), Long::sum);
+      long total = required.merge(store, DataUsage.missingBytes(part, existing), Long::sum);
       if (total > store.getUsableSpace()) {
         throw new IOException(
             "%s needs %s more, but %s are free; nothing was changed"

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +128,8 @@ record DatabaseContainer(
                     json.at("/HostConfig/Memory").asLong(),
                     environment,
                     command,
-                    files)));
+                    files)),
+            new SecureRandom().nextLong());
   }
 
   /** The image controls the program, and one that hangs would block all backups. */

@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.core.api.BackupFiles;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.spec.RepositoryUrl;
@@ -66,7 +67,7 @@ public final class RepositoryEndpoints {
           (_, query) ->
               readSlowly(
                   query,
-                  RepositoryQuery.Listing.class,
+                  RepositoryListing.class,
                   restic ->
                       ResticSnapshot.list(
                           restic.snapshots(), query.access().requireKey(), Instant.now()))),

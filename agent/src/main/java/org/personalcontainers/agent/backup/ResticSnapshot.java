@@ -20,9 +20,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.backup.BackupKey;
-import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.json.BackupResults;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.BackupJob;
@@ -63,7 +64,7 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
   /** The tags of a manifest let a list be made without reading the manifests. */
   public static List<String> tags(
       BackupJob.SaveManifest job, ContentHash file, Instant time, String host, BackupKey key) {
-    List<SavedPart> parts = job.savedParts();
+    List<SavedPart> parts = BackupResults.savedParts(job);
     Map<String, String> tags = new TreeMap<>();
     tags.put("run", job.run());
     job.stack().ifPresent(name -> tags.put("stack", name.value()));
@@ -144,18 +145,18 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
         .toList();
   }
 
-  public static RepositoryQuery.Listing list(List<ResticSnapshot> all, BackupKey key, Instant now) {
+  public static RepositoryListing list(List<ResticSnapshot> all, BackupKey key, Instant now) {
     List<BackupList.Item> backups = new ArrayList<>();
-    List<RepositoryQuery.ManifestFile> files = new ArrayList<>();
+    List<RepositoryListing.ManifestFile> files = new ArrayList<>();
     for (List<ResticSnapshot> copies : complete(all, key, now)) {
       backups.add(copies.getFirst().toBackup());
       files.add(
-          new RepositoryQuery.ManifestFile(
+          new RepositoryListing.ManifestFile(
               backups.getLast().id(),
               new ContentHash(copies.getFirst().tags.getOrDefault("sha256", "")),
               copies.stream().map(ResticSnapshot::id).toList()));
     }
-    return new RepositoryQuery.Listing(
+    return new RepositoryListing(
         backups,
         files,
         (int) all.stream().filter(it -> it.isManifest() && !it.isSignedBy(key)).count());

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.backup.BackupKey;
-import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.spec.BackupSpec;
@@ -96,7 +96,7 @@ class ResticSnapshotTest {
     all.add(new ResticSnapshot("malformed", "home", NOW, Map.of("parts", "x")));
     all.add(new ResticSnapshot("copy", "home", real.time(), real.tags()));
 
-    RepositoryQuery.Listing listing = ResticSnapshot.list(all, KEY, NOW);
+    RepositoryListing listing = ResticSnapshot.list(all, KEY, NOW);
 
     assertEquals(1, listing.backups().size());
     assertEquals(Set.of(real.id(), "copy"), Set.copyOf(listing.manifests().getFirst().snapshots()));

@@ -107,18 +107,7 @@ public record OperationWatcher(Invocation cli) {
       boolean continues = true;
       while (continues) {
         List<OperationList.Item> all = poller.next(poller.request()).operations();
-        items.replaceAll(
-            old ->
-                all.stream()
-                    .filter(it -> it.id().equals(old.id()))
-                    .findFirst()
-                    .orElseGet(
-                        () ->
-                            old.state() == Operation.State.RUNNING
-                                ? cli.send(
-                                    ApiEndpoints.GET_OPERATION.with(
-                                        ApiParameters.OPERATION, old.id()))
-                                : old));
+        items.replaceAll(old -> refreshed(old, all));
         continues =
             items.stream().anyMatch(it -> it.state() == Operation.State.RUNNING)
                 && items.stream()
@@ -160,22 +149,37 @@ public record OperationWatcher(Invocation cli) {
       }
     }
     if (cli.printsTables()) {
-      // The updating lines are cut off at the edge of the terminal.
-      if (cli.console().isTerminal()) {
-        progress.show(List.of());
-      }
-      items.stream()
-          .filter(it -> cli.console().isTerminal() || it.state() == Operation.State.RUNNING)
-          .forEach(
-              it ->
-                  cli.out()
-                      .println(
-                          TerminalSanitizer.sanitize(
-                              BackupProgressText.name(it) + ": " + BackupProgressText.result(it))));
-      cli.out()
-          .println(BackupProgressText.summary(items, Duration.ofNanos(System.nanoTime() - start)));
+      printSummary(items, progress, Duration.ofNanos(System.nanoTime() - start));
     }
     return items;
+  }
+
+  private OperationList.Item refreshed(OperationList.Item old, List<OperationList.Item> all) {
+    return all.stream()
+        .filter(it -> it.id().equals(old.id()))
+        .findFirst()
+        .orElseGet(
+            () ->
+                old.state() == Operation.State.RUNNING
+                    ? cli.send(ApiEndpoints.GET_OPERATION.with(ApiParameters.OPERATION, old.id()))
+                    : old);
+  }
+
+  /** Prints the results again on a terminal, because its updating lines are cut off at the edge. */
+  private void printSummary(
+      List<OperationList.Item> items, ProgressDisplay progress, Duration elapsed) {
+    if (cli.console().isTerminal()) {
+      progress.show(List.of());
+    }
+    items.stream()
+        .filter(it -> cli.console().isTerminal() || it.state() == Operation.State.RUNNING)
+        .forEach(
+            it ->
+                cli.out()
+                    .println(
+                        TerminalSanitizer.sanitize(
+                            BackupProgressText.name(it) + ": " + BackupProgressText.result(it))));
+    cli.out().println(BackupProgressText.summary(items, elapsed));
   }
 
   private ExitCode report(OperationList.Item last) {

@@ -3,7 +3,6 @@ package org.personalcontainers.core.backup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.Cipher;
@@ -18,7 +17,6 @@ import javax.crypto.spec.SecretKeySpec;
 public record BackupKey(String value) {
   private static final byte[] HEADER = "Salted__".getBytes(StandardCharsets.US_ASCII);
   private static final int SALT_END = 16;
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Returns the key for the parts of one backup, which tells nothing about the others. */
   public BackupKey forRun(String run) {
@@ -32,10 +30,11 @@ public record BackupKey(String value) {
   /**
    * Encrypts like {@code openssl enc -aes-256-ctr -iter 1}, so that users need no cluster to read
    * it. The caller signs the result's hash, or the ID of its snapshot.
+   *
+   * @param random the salt, which must never repeat for a key
    */
-  public byte[] encrypt(byte[] plain) {
-    byte[] salt = new byte[SALT_END - HEADER.length];
-    RANDOM.nextBytes(salt);
+  public byte[] encrypt(byte[] plain, long random) {
+    byte[] salt = ByteBuffer.allocate(Long.BYTES).putLong(random).array();
     return ByteBuffer.allocate(SALT_END + plain.length)
         .put(HEADER)
         .put(salt)

@@ -1,10 +1,5 @@
 package org.personalcontainers.core.backup;
 
-import java.util.List;
-import org.personalcontainers.core.api.BackupList;
-import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.operation.BackupId;
-import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * A request to an agent to read the repository.
@@ -28,23 +23,6 @@ public record RepositoryQuery(RepositoryAccess access, String snapshot, String p
    * @param id the repository's ID, if it is ready
    */
   public record Found(State state, String id) {}
-
-  /**
-   * The backups that the recovery key has signed, newest first.
-   *
-   * @param unverified the number of manifests that it has not signed
-   */
-  public record Listing(
-      List<BackupList.Item> backups,
-      @StoredDefault("[]") List<ManifestFile> manifests,
-      @StoredDefault("0") int unverified) {}
-
-  /**
-   * Where the manifest of a backup is.
-   *
-   * @param snapshots several if someone has copied its tags; the hash tells which one is real
-   */
-  public record ManifestFile(BackupId id, ContentHash hash, List<String> snapshots) {}
 
   /** Adds a second password to the repository, or removes it. */
   public record PasswordChange(RepositoryAccess access, String other, boolean adds) {

@@ -1,6 +1,8 @@
 package org.personalcontainers.core.json;
 
 import java.nio.charset.StandardCharsets;
+import org.personalcontainers.core.operation.BackupJob;
+import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.spec.BlockVolumeName;
 
 /**
@@ -20,6 +22,22 @@ public record DataUsage(long files, long bytes, long freeBytes) {
   /** Returns the free space that the block store needs to enlarge an image. */
   public static long growthBytes(long from, long to) {
     return to > from ? to - from + RESERVE_BYTES : 0;
+  }
+
+  /**
+   * Returns the free space that a restore needs, if the target's files or its image have this size
+   * now.
+   */
+  public static long missingBytes(BackupJob.RestorePart part, long existing) {
+    return part.imageBytes() > 0
+        ? growthBytes(existing, part.imageBytes())
+        : Math.max(0, part.saved().bytes() - existing);
+  }
+
+  /** Returns what a restore writes. Loading a dump also writes a log. */
+  public static DataUsage of(SavedPart saved) {
+    long log = saved.part().dump().isPresent() ? Math.min(saved.bytes(), GIB) : 0;
+    return new DataUsage(saved.files(), saved.bytes() + log, 0);
   }
 
   /** Returns the size of a block volume for these files, as far as its limit allows. */

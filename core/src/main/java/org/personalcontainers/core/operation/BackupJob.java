@@ -59,20 +59,8 @@ public sealed interface BackupJob {
       SortedMap<ServiceName, String> images,
       List<String> parts)
       implements BackupJob {
-    public SaveManifest withParts(List<BackupResult.Saved> results) {
-      return new SaveManifest(
-          run,
-          stack,
-          reason,
-          revision,
-          images,
-          results.stream().map(BackupResult::encode).toList());
-    }
-
-    public List<SavedPart> savedParts() {
-      return parts.stream()
-          .map(result -> ((BackupResult.Saved) BackupResult.decode(result)).part().inRun(run))
-          .toList();
+    public SaveManifest withParts(List<String> results) {
+      return new SaveManifest(run, stack, reason, revision, images, results);
     }
   }
 

@@ -56,15 +56,6 @@ public record BackupProgress(
         .toList();
   }
 
-  /** Returns the results of one type, in the order of their jobs. */
-  public <T extends BackupResult> List<T> results(Class<T> type) {
-    return results.stream()
-        .map(BackupResult::decode)
-        .filter(type::isInstance)
-        .map(type::cast)
-        .toList();
-  }
-
   /** Returns a phrase such as "saved db.sql" for each part that is complete. */
   public List<String> finishedParts() {
     return jobs.stream()

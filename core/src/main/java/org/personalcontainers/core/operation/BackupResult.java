@@ -1,7 +1,5 @@
 package org.personalcontainers.core.operation;
 
-import java.nio.charset.StandardCharsets;
-import org.personalcontainers.core.json.JsonCodec;
 
 /** The result of a {@link BackupJob}. */
 public sealed interface BackupResult {
@@ -20,14 +18,4 @@ public sealed interface BackupResult {
   record Tested(boolean sampled) implements BackupResult {}
 
   record Pruned(int snapshots) implements BackupResult {}
-
-  default String encode() {
-    return new String(JsonCodec.stored(BackupResult.class).write(this), StandardCharsets.UTF_8);
-  }
-
-  static BackupResult decode(String result) {
-    return result.isEmpty()
-        ? new Done()
-        : JsonCodec.stored(BackupResult.class).read(result.getBytes(StandardCharsets.UTF_8));
-  }
 }

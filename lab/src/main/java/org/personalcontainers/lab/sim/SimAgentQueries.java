@@ -8,6 +8,7 @@ import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.BackupFiles;
 import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.NodeTasks;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.compose.ContentHash;
@@ -41,14 +42,14 @@ record SimAgentQueries(SimRepository repository) implements AgentConnector {
         .orElseThrow(() -> new IOException(call.endpoint().path() + " is not simulated"));
   }
 
-  private RepositoryQuery.Listing listing() {
+  private RepositoryListing listing() {
     List<BackupList.Item> backups = repository.backups();
-    return new RepositoryQuery.Listing(
+    return new RepositoryListing(
         backups,
         backups.stream()
             .map(
                 it ->
-                    new RepositoryQuery.ManifestFile(
+                    new RepositoryListing.ManifestFile(
                         it.id(),
                         ContentHash.of(repository.manifest(it.id())),
                         List.of(it.id().value())))

@@ -329,6 +329,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.server",
               Set.of(
+                  "manager.control.operation",
                   "manager.access",
                   "manager.api",
                   "manager.cluster.join",
@@ -382,6 +383,7 @@ record PackageDependencies(String root) {
                   "manager.control.state",
                   "manager.store",
                   "manager.store.encryption",
+                  "manager.store.events",
                   "manager.store.history",
                   "manager.workload.deploy",
                   "manager.workload.ownership",

@@ -175,17 +175,14 @@ final class ClusterRuntime implements AutoCloseable {
 
     this.alerts = new AlertController(context, identity.node(), quorumAlertsFile, observers.log());
     this.health = startHealthMonitor(context, identity, connector, observers);
-    var service =
-        new MaintenanceService(
-            context,
-            identity.node(),
-            MaintenanceService.FindingSource.of(() -> Optional.of(health)));
-    this.maintenance = startMaintenance(service, remotes, observers);
+    this.maintenance = startMaintenance(context, identity.node(), remotes, observers);
   }
 
   private List<PeriodicTask> startMaintenance(
-      MaintenanceService service, Remotes remotes, Observers observers) {
-    ApiContext context = service.context();
+      ApiContext context, NodeName self, Remotes remotes, Observers observers) {
+    var service =
+        new MaintenanceService(
+            context, self, MaintenanceService.FindingSource.of(() -> Optional.of(health)));
     VerificationController verification = new VerificationController(context);
     List<OperationHandler<?>> handlers =
         List.of(
@@ -198,7 +195,7 @@ final class ClusterRuntime implements AutoCloseable {
         startRegistryTask(
             "update images",
             observers,
-            new ImageUpdateController(service.context(), new Random(), service::isQuiet)::runPass),
+            new ImageUpdateController(context, new Random(), service::isQuiet)::runPass),
         PeriodicTask.every(
             interval,
             "schedule maintenance",
@@ -208,7 +205,7 @@ final class ClusterRuntime implements AutoCloseable {
             PushedImages.INTERVAL,
             "load pushed images",
             observers.log(),
-            new PushedImages(service.context())::runPass),
+            new PushedImages(context)::runPass),
         PeriodicTask.every(
             VerificationController.INTERVAL,
             "verify block volumes",
@@ -218,17 +215,17 @@ final class ClusterRuntime implements AutoCloseable {
             ImagePullController.INTERVAL,
             "pull images for failover",
             observers.log(),
-            new ImagePullController(service.context())::runPass),
+            new ImagePullController(context)::runPass),
         PeriodicTask.every(
             JobController.INTERVAL,
             "run scheduled jobs",
             observers.log(),
-            new JobController(service.context())::runPass),
+            new JobController(context)::runPass),
         PeriodicTask.every(
             interval,
             "update DNS records",
             observers.log(),
-            new DynamicDnsController(service.context(), remotes.dns())::runPass),
+            new DynamicDnsController(context, remotes.dns())::runPass),
         PeriodicTask.every(
             BackupScheduler.INTERVAL,
             "schedule backups",

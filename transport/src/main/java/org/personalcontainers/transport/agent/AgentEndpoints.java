@@ -27,6 +27,7 @@ import org.personalcontainers.core.api.JobList;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeTasks;
 import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.api.StackLogs;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.api.UploadResult;
@@ -267,10 +268,10 @@ public final class AgentEndpoints {
       declare("POST", "/v1/repository", "Create the backup repository")
           .body(RepositoryQuery.class)
           .returns(NoBody.class);
-  public static final ApiEndpoint<RepositoryQuery, RepositoryQuery.Listing> LIST_BACKUPS =
+  public static final ApiEndpoint<RepositoryQuery, RepositoryListing> LIST_BACKUPS =
       declare("POST", "/v1/repository/backups", "List the complete backups")
           .body(RepositoryQuery.class)
-          .returnsLarge(RepositoryQuery.Listing.class);
+          .returnsLarge(RepositoryListing.class);
 
   public static final ApiEndpoint<RepositoryQuery.PasswordChange, NoBody>
       CHANGE_REPOSITORY_PASSWORD =

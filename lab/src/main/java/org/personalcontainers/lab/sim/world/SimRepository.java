@@ -13,6 +13,8 @@ import java.util.function.Function;
 import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.backup.BackupManifest;
+import org.personalcontainers.core.json.BackupResults;
+import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
@@ -94,7 +96,7 @@ public final class SimRepository {
   }
 
   private static JobStatus succeeded(BackupResult result) {
-    return new JobStatus.Succeeded(result.encode());
+    return new JobStatus.Succeeded(BackupResults.encode(result));
   }
 
   private String nextSnapshot() {
@@ -125,7 +127,7 @@ public final class SimRepository {
     if (export == null) {
       return new JobStatus.Failed("the manager does not respond");
     }
-    List<SavedPart> parts = job.savedParts();
+    List<SavedPart> parts = BackupResults.savedParts(job);
     hasPartialBackup |=
         job.reason() != BackupAction.Reason.RESTORE
             && parts.stream()
@@ -137,7 +139,8 @@ public final class SimRepository {
         KEY.encrypt(
             JsonCodec.stored(BackupManifest.class)
                 .write(
-                    new BackupManifest(job.stack(), job.revision(), job.images(), parts, export))));
+                    new BackupManifest(job.stack(), job.revision(), job.images(), parts, export)),
+            snapshots));
     backups.add(
         new BackupList.Item(
             id,
@@ -155,8 +158,8 @@ public final class SimRepository {
     for (BackupJob.RestorePart part : job.parts()) {
       if (part.target().location().orElseThrow() instanceof DataLocation.Block(var volume)) {
         missing +=
-            part.missingBytes(
-                world.blockImages().find(volume).map(image -> image.sizeBytes).orElse(0L));
+            DataUsage.missingBytes(
+                part, world.blockImages().find(volume).map(image -> image.sizeBytes).orElse(0L));
       }
     }
     return missing == 0 || world.blockImages().hasSpace(missing)

@@ -9,7 +9,6 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupProgress;
-import org.personalcontainers.core.operation.BackupResult;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
@@ -98,7 +97,7 @@ record BackupPlanner(
   private BackgroundJob complete(BackupJob job, NodeName node) {
     return new BackgroundJob.Backup(
         job instanceof BackupJob.SaveManifest manifest
-            ? manifest.withParts(task.progress().orElseThrow().results(BackupResult.Saved.class))
+            ? manifest.withParts(task.progress().orElseThrow().results())
             : job,
         input
             .spec()

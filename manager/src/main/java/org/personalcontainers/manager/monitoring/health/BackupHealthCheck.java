@@ -72,6 +72,10 @@ final class BackupHealthCheck implements HealthCheck {
                       "Old backups could not be deleted: " + failure.message() + ".",
                       "Fix the cause. The next scheduled backup tries again."));
     }
+    checkRestores(input, findings);
+  }
+
+  private static void checkRestores(HealthInput input, FindingCollector findings) {
     input
         .cluster()
         .stacks()

@@ -16,6 +16,7 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
+import org.personalcontainers.core.json.BackupResults;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupAction.Restore.Stage;
@@ -246,7 +247,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
     Instant now = context.clock().instant();
     List<SavedPart> parts =
         new ArrayList<>(
-            progress.results(BackupResult.Saved.class).stream()
+            BackupResults.of(progress.results(), BackupResult.Saved.class).stream()
                 .map(BackupResult.Saved::part)
                 .toList());
     List<String> warnings =
@@ -257,7 +258,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
             now,
             Math.max(0, Duration.between(progress.startedAt(), now).toSeconds()),
             parts.stream().mapToLong(SavedPart::bytes).sum(),
-            progress.results(BackupResult.Tested.class).stream()
+            BackupResults.of(progress.results(), BackupResult.Tested.class).stream()
                 .anyMatch(BackupResult.Tested::sampled),
             warnings);
 
@@ -310,17 +311,20 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
                   Stream.of(
                       "backup %s has %s"
                           .formatted(
-                              progress.results(BackupResult.Completed.class).getFirst().id(),
+                              BackupResults.of(progress.results(), BackupResult.Completed.class)
+                                  .getFirst()
+                                  .id(),
                               size)),
                   success.warnings().stream())
               .collect(Collectors.joining("; "));
       case BackupAction.TestRestore _ ->
           "restored and verified " + (success.sampled() ? "a sample of " : "") + size;
       case BackupAction.Prune _ ->
-          progress.results(BackupResult.Pruned.class).getFirst().snapshots()
+          BackupResults.of(progress.results(), BackupResult.Pruned.class).getFirst().snapshots()
               + " snapshots were deleted";
       case BackupAction.RestoreFile _ ->
-          "restored as " + progress.results(BackupResult.Placed.class).getFirst().path();
+          "restored as "
+              + BackupResults.of(progress.results(), BackupResult.Placed.class).getFirst().path();
       case BackupAction.Restore it ->
           "the data is restored"
               + (it.keeps() ? "; pcctl backup history lists the files that it has replaced" : "");

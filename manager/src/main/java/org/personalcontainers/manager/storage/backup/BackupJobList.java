@@ -23,6 +23,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackupAction;
@@ -387,11 +388,12 @@ final class BackupJobList {
         stack.ifPresent(name -> check(name, saved, target.location().orElseThrow(), volumes));
         long imageBytes =
             target.location().orElseThrow() instanceof DataLocation.Block(var volume)
-                ? saved.imageBytes(
-                    volumes.stream()
-                        .mapToLong(group -> group.limitBytes().getOrDefault(volume, 0L))
-                        .max()
-                        .orElse(0))
+                ? DataUsage.of(saved)
+                    .imageBytes(
+                        volumes.stream()
+                            .mapToLong(group -> group.limitBytes().getOrDefault(volume, 0L))
+                            .max()
+                            .orElse(0))
                 : 0;
         parts.add(new BackupJob.RestorePart(saved, target, stack.isPresent(), imageBytes));
       }

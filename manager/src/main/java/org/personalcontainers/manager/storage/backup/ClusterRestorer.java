@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.BackupMessages;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.backup.RepositoryQuery;
@@ -68,7 +69,7 @@ public record ClusterRestorer(ApiContext context) {
     repository.requireReady();
     BackupService service = new BackupService(context);
     service.requireOnAllNodes(unnamed, found -> found.state() == RepositoryQuery.State.READY);
-    RepositoryQuery.Listing listing = repository.list();
+    RepositoryListing listing = repository.list();
     List<BackupList.Item> all = select(listing.backups(), options);
     BackupList.Item own =
         all.stream()

@@ -8,6 +8,7 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.backup.RepositoryQuery;
@@ -67,7 +68,7 @@ record RepositoryClient(ApiContext context, RepositoryAccess access, NodeName no
     }
   }
 
-  RepositoryQuery.Listing list() {
+  RepositoryListing list() {
     return send(AgentEndpoints.LIST_BACKUPS, new RepositoryQuery(access));
   }
 
@@ -90,7 +91,7 @@ record RepositoryClient(ApiContext context, RepositoryAccess access, NodeName no
 
   /** Returns the manifest that has the signed hash. */
   BackupManifest manifest(BackupId id) {
-    RepositoryQuery.ManifestFile file =
+    RepositoryListing.ManifestFile file =
         list().manifests().stream()
             .filter(it -> it.id().equals(id))
             .findFirst()
