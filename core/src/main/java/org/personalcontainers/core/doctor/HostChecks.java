@@ -303,9 +303,11 @@ public record HostChecks(
     return version.matches("0\\.([0-9]|1[0-6])\\..*")
         ? check.warning(
             "restic " + version + " is too old for backups, which need 0.17.",
-            "On this node, run:\n"
-                + "curl -fL https://github.com/restic/restic/releases/download/v0.18.0/restic_0.18.0_linux_$(dpkg --print-architecture).bz2 | bunzip2 > restic\n"
-                + "sudo install restic /usr/local/bin/restic && sudo restic self-update")
+            """
+            On this node, run:
+            curl -fL https://github.com/restic/restic/releases/download/v0.18.0/restic_0.18.0_linux_$(dpkg --print-architecture).bz2 | bunzip2 > restic
+            sudo install restic /usr/local/bin/restic && sudo restic self-update\
+            """)
         : check.passed("restic " + version + " is supported.");
   }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StoredDefault;
@@ -79,16 +78,7 @@ public sealed interface BackupJob {
    */
   record RestorePart(
       SavedPart saved, BackupPart target, boolean deletes, @StoredDefault("0") long imageBytes)
-      implements BackupJob {
-    /**
-     * Returns the free space that it needs, if the target's files or its image have this size now.
-     */
-    public long missingBytes(long existing) {
-      return imageBytes > 0
-          ? DataUsage.growthBytes(existing, imageBytes)
-          : Math.max(0, saved.bytes() - existing);
-    }
-  }
+      implements BackupJob {}
 
   /**
    * Restores a file or a directory. If it exists, the restored one gets the suffix.

@@ -56,10 +56,10 @@ final class OperationExclusion {
   }
 
   /** A prune would delete what an interrupted backup has already sent. */
-  private static boolean yields(Backup backup, Backup rival) {
-    return backup.hasBegun()
-        ? backup.priority().compareTo(rival.priority()) < 0
-        : !(rival.action() instanceof BackupAction.Prune
-            && backup.action() instanceof BackupAction.BackUp);
+  private static boolean yields(Backup first, Backup second) {
+    return first.hasBegun()
+        ? first.priority().compareTo(second.priority()) < 0
+        : !(second.action() instanceof BackupAction.Prune
+            && first.action() instanceof BackupAction.BackUp);
   }
 }

@@ -3,7 +3,6 @@ package org.personalcontainers.core.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.json.DataUsage;
 
 /**
  * A part of a backup that is in the repository.
@@ -32,14 +31,6 @@ public record SavedPart(
 
   /** The owner, the group and the permission bits. */
   public record Attributes(int uid, int gid, int mode) {}
-
-  /**
-   * Returns the size of a block volume that can take the part. Loading a dump also writes a log.
-   */
-  public long imageBytes(long limit) {
-    long log = part.dump().isPresent() ? Math.min(bytes, 1L << 30) : 0;
-    return new DataUsage(files, bytes + log, 0).imageBytes(limit);
-  }
 
   public SavedPart inRun(String tag) {
     return new SavedPart(
