@@ -766,6 +766,13 @@
                       <missingSrc>ignore</missingSrc>
                     </data>
                     <data>
+                      <src>${deb}/files/needrestart.conf</src>
+                      <dst>/etc/needrestart/conf.d/${deb.package}.conf</dst>
+                      <type>file</type>
+                      <conffile>true</conffile>
+                      <missingSrc>ignore</missingSrc>
+                    </data>
+                    <data>
                       <src>${deb}/files/tmpfiles.conf</src>
                       <dst>/usr/lib/tmpfiles.d/${deb.package}.conf</dst>
                       <type>file</type>

@@ -143,6 +143,9 @@ restores:
   - BackupGuideTest
   - DisasterRestoreTest
 
+hostile-app:
+  - HostileAppTest
+
 floating-address:
   - FloatingAddressOnNodesTest
   - UnattendedNodeTest

@@ -37,6 +37,7 @@ jobs:
           - block-volumes-memory
           - backups
           - restores
+          - hostile-app
           - floating-address
           - reboots
           - upgrades

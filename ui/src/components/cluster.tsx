@@ -92,6 +92,9 @@ export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
   );
 }
 
+/** The operations that use the backup repository. Their progress is in bytes. */
+export const BACKUP_KINDS = ["back-up", "restore", "test-restore", "prune-backups"];
+
 export function Operation({ operation }: { operation: Schemas["OperationList.Item"] }) {
   const { id, description, progress, waiting } = operation;
   return (
@@ -123,6 +126,9 @@ export function Operation({ operation }: { operation: Schemas["OperationList.Ite
       />
       <small>
         Operation {id} by {operation.requestedBy}: {progress?.phase ?? waiting[0]?.message ?? "starting"}
+        {BACKUP_KINDS.includes(operation.kind) &&
+          !!progress?.done &&
+          `, ${bytes(progress.done)}${progress.total >= progress.done ? ` of ${bytes(progress.total)}` : ""}`}
       </small>
     </div>
   );

@@ -17,13 +17,12 @@ import {
   Table,
   Time,
 } from "../components/basics";
-import { Findings, Operation, PendingDecisions } from "../components/cluster";
+import { BACKUP_KINDS, Findings, Operation, PendingDecisions } from "../components/cluster";
 import type { Values } from "../components/fields";
 import { bytes, duration, keyValues, pcctl, printable, sentence } from "../format";
 
 type Backup = Schemas["BackupList.Item"];
 
-const KINDS = ["back-up", "restore", "test-restore", "prune-backups"];
 const REASONS = {
   schedule: "Scheduled",
   manual: "Manual",
@@ -371,7 +370,7 @@ export function BackupsPage() {
   );
   const { settings, nextBackup } = query.value ?? {};
   const { operations = [], health } = status.value!;
-  const running = operations.filter(({ kind }) => KINDS.includes(kind));
+  const running = operations.filter(({ kind }) => BACKUP_KINDS.includes(kind));
   return (
     <Page
       title="Backups"

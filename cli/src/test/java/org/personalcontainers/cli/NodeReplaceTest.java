@@ -36,20 +36,20 @@ final class NodeReplaceTest {
   private final AtomicBoolean loseResponse = new AtomicBoolean();
 
   @Test
-  void promptsForBrickReplacement() throws IOException {
+  void oneAnswerApprovesAllStepsThatRebuildNode() throws IOException {
     try (CliFixture fixture = withPendingNode("replace-wiped-node", new NodeName("pi2"))) {
-      CliResult result = fixture.atTerminal("y\ny\ny\n", "node", "replace", "pi2");
+      CliResult result = fixture.atTerminal("y\n", "node", "replace", "pi2");
       assertEquals(ExitCode.SUCCESS, result.code(), result.toString());
-      assertTrue(promptsForBrick(result), result.err());
+      assertTrue(approvesBrick(result), result.err());
       assertEquals("No pending approvals.\n", fixture.run("cluster", "approvals").out());
     }
   }
 
-  private static boolean promptsForBrick(CliResult result) {
+  private static boolean approvesBrick(CliResult result) {
     return result
         .err()
         .lines()
-        .anyMatch(line -> line.contains("step can destroy data: ") && line.contains(REPLACE_BRICK));
+        .anyMatch(line -> line.contains("Approved: ") && line.contains(REPLACE_BRICK));
   }
 
   /** Without shared storage, the manager itself records the loss of the data. */
@@ -69,7 +69,7 @@ final class NodeReplaceTest {
     try (CliFixture fixture = withPendingNode("replace-wiped-node", new NodeName("pi2"))) {
       CliResult result = fixture.atTerminal("y\n", "node", "replace", "pi2", "--no-wait");
       assertEquals(ExitCode.SUCCESS, result.code(), result.toString());
-      assertFalse(promptsForBrick(result), result.err());
+      assertFalse(approvesBrick(result), result.err());
     }
   }
 

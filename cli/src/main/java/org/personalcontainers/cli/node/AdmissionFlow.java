@@ -34,9 +34,7 @@ record AdmissionFlow(
   /** What happens after the node is admitted. */
   enum FollowUp {
     WATCH,
-    /**
-     * Watches, then prompts for each destructive step that discards data of the replaced machine.
-     */
+    /** Watches, then approves the steps that discard the data of the replaced machine. */
     REQUEST_APPROVALS
   }
 

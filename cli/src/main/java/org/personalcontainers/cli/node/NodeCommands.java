@@ -151,9 +151,10 @@ public final class NodeCommands {
             old one must be offline. Verify the key fingerprint with "sudo journalctl -u
             personal-containers-agent" on the new machine.
 
-            The key of the old machine is revoked. Each of the old machine's bricks (its copy of a
-            volume's data) is replaced with an empty brick after you approve that step. With --yes,
-            these steps are listed but not approved, and the exit code is 4.
+            The key of the old machine is revoked. Each brick (the node's copy of a volume) that the
+            new machine lacks is replaced with an empty one, which the other nodes fill. One
+            confirmation covers all of that. If data existed only on the old machine, the command
+            asks again; with --yes, it lists that step, and the exit code is 4.
             """)
         .examples("pcctl node ls", "pcctl node replace pi2", "pcctl node replace pi2 --with pi4")
         .option("NODE", "The member that takes over", WITH)
@@ -167,7 +168,7 @@ public final class NodeCommands {
     }
     return new AdmissionFlow(
             ApiEndpoints.REPLACE_NODE,
-            "Replace the node in cluster %s with this machine and revoke the old machine's key?",
+            "Replace the node in cluster %s with this machine, revoke the old key, and fill lost bricks again from the other nodes?",
             "replaced",
             AdmissionFlow.FollowUp.REQUEST_APPROVALS)
         .run(cli);

@@ -1,6 +1,7 @@
 package org.personalcontainers.cli.node;
 
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
 import org.personalcontainers.cli.client.UnreachableRetry;
@@ -12,9 +13,9 @@ import org.personalcontainers.core.api.ApprovalList;
 import org.personalcontainers.core.spec.NodeName;
 
 /**
- * Prompts for the destructive steps that follow a node replacement, such as discarding the old
- * bricks. One answer approves the steps that are shown together; confirming the new machine or
- * passing {@code --yes} does not approve them.
+ * Approves the steps that follow a node replacement. The user has confirmed those that rebuild the
+ * node's storage from the other nodes. Any other one, such as giving up data that only the old
+ * machine had, needs its own answer.
  */
 record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, OutputFormat format) {
   /**
@@ -47,24 +48,27 @@ record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, Output
   private List<ApprovalList.Approval> pendingApprovals() {
     return UnreachableRetry.call(approvals.cli().console(), approvals::list).stream()
         .filter(approval -> approval.state() == ApprovalList.State.PENDING)
-        .filter(approval -> approval.affectedNodes().contains(node))
+        .filter(approval -> isRebuild(approval) || approval.affectedNodes().contains(node))
         .toList();
   }
 
+  private boolean isRebuild(ApprovalList.Approval approval) {
+    return approval.rebuilds().equals(Optional.of(node));
+  }
+
   /**
-   * {@code --yes} does not count, because the user has not seen these steps. All prompts come
-   * before the first approval is granted, because a running step hides the other pending ones for
-   * several seconds.
+   * {@code --yes} does not count for the other steps, because the user has not seen them. The
+   * prompt comes before the first approval is granted, because a running step hides the other
+   * pending ones for several seconds.
    */
   private boolean approveAll(List<ApprovalList.Approval> pending) {
-    if (approvals.cli().isSet(CliOptions.YES)) {
+    List<ApprovalList.Approval> others = pending.stream().filter(it -> !isRebuild(it)).toList();
+    if (!others.isEmpty()
+        && (approvals.cli().isSet(CliOptions.YES) || !approvals.confirm(others))) {
       return false;
     }
-    boolean confirmed = approvals.confirm(pending);
-    if (confirmed) {
-      pending.forEach(this::grant);
-    }
-    return confirmed;
+    pending.forEach(this::grant);
+    return true;
   }
 
   /**
@@ -73,7 +77,7 @@ record ReplacementApprovalPrompt(NodeName node, ApprovalPrompt approvals, Output
    */
   private void grant(ApprovalList.Approval confirmed) {
     try {
-      approvals.approve(confirmed);
+      approvals.cli().err().println("Approved: " + approvals.approve(confirmed).text());
     } catch (CliException rejected) {
       warn(String.valueOf(rejected.getMessage()));
     }

@@ -20,6 +20,7 @@ public record ApprovalList(List<Approval> approvals) {
    * @param operation the running operation that this approval confirms as a whole
    * @param node the node that executes the step; empty if the manager applies it to its store
    * @param affectedNodes the nodes whose data or identity the step concerns
+   * @param rebuilds the node whose empty disk the step gives a place in the storage pool again
    */
   public record Approval(
       ApprovalId id,
@@ -29,7 +30,8 @@ public record ApprovalList(List<Approval> approvals) {
       List<NodeName> affectedNodes,
       String text,
       Impact impact,
-      State state) {
+      State state,
+      Optional<NodeName> rebuilds) {
     public Approval {
       affectedNodes = List.copyOf(affectedNodes);
     }

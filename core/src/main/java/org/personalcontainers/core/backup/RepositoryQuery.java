@@ -1,6 +1,5 @@
 package org.personalcontainers.core.backup;
 
-
 /**
  * A request to an agent to read the repository.
  *

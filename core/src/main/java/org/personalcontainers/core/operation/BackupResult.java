@@ -1,6 +1,5 @@
 package org.personalcontainers.core.operation;
 
-
 /** The result of a {@link BackupJob}. */
 public sealed interface BackupResult {
   /** The job has nothing to report. */

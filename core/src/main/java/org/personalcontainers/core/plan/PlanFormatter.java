@@ -21,7 +21,13 @@ public final class PlanFormatter {
             .filter(node -> !waiting.subject().equals(PlanSubject.Kind.NODE.named(node)))
             .map(node -> " on " + node)
             .orElse("");
-    return waiting.subject() + nodeSuffix + ": " + format(waiting.reason());
+    String reason =
+        waiting.subject().kind() == PlanSubject.Kind.OPERATION
+                && waiting.reason()
+                    instanceof Reason.InProgress(_, String phase, long done, long total)
+            ? new OperationProgress(phase, done, total).text()
+            : format(waiting.reason());
+    return waiting.subject() + nodeSuffix + ": " + reason;
   }
 
   public static Optional<String> remedy(Reason reason) {

@@ -56,6 +56,7 @@ class HostChecksTest {
               route("172.17.0.0/16", "docker0")));
   private Fact<SortedSet<String>> swarmConflicts = Fact.known(new TreeSet<>());
   private String gluster = "11.1";
+  private String restic = "0.17.0";
   private boolean tuned = true;
   private boolean member;
 
@@ -92,7 +93,7 @@ class HostChecksTest {
                     : MachineStatus.ClockSync.UNSYNCHRONIZED),
             Optional.of(gluster),
             Optional.empty(),
-            Optional.empty());
+            Optional.of(restic));
     return new HostChecks(node, facts, DiagnosticRequest.withoutSpec(node), member)
         .evaluate().stream().filter(result -> result.remedy().isPresent()).toList();
   }
@@ -158,6 +159,13 @@ class HostChecksTest {
     status.engineVersion(Optional.of(docker));
     gluster = glusterVersion;
     assertProblems(problem);
+  }
+
+  @Test
+  void tellsHowToReplaceResticOfUbuntu() {
+    restic = "0.16.4";
+    assertProblems("WARNING restic-version");
+    assertTrue(problems().getFirst().remedy().orElseThrow().contains("/usr/local/bin/restic"));
   }
 
   @ParameterizedTest

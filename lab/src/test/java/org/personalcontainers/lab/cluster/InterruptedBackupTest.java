@@ -28,12 +28,16 @@ import org.personalcontainers.lab.real.RealNodes;
 class InterruptedBackupTest {
   private static final Duration TIMEOUT = BackupCluster.TIMEOUT;
 
-  /** Pauses a job after the restic command that /run/hold names. */
+  /** restic sees this directory in its sandbox. A tmpfs on it empties it at a power cut. */
+  private static final String CACHE = "/var/cache/personal-containers/restic";
+
+  /** Pauses a job after the restic command that the file "hold" names. */
   private static final String PAUSING_RESTIC =
       """
       #!/bin/sh
       /usr/bin/restic "$@" || exit
-      while [ "$(cat /run/hold 2>/dev/null)" = "$3" ]; do touch /run/held; sleep 0.2; done
+      cd "$RESTIC_CACHE_DIR"
+      while [ "$(cat hold 2>/dev/null)" = "$3" ]; do touch held; sleep 0.2; done
       """;
 
   private RealLab lab;
@@ -88,9 +92,14 @@ class InterruptedBackupTest {
    * node.
    */
   private void interrupt(String restic, String command) {
-    lab.nodes().forEach(node -> node.shell("rm -f /run/held; echo " + restic + " > /run/hold"));
+    lab.nodes()
+        .forEach(
+            node ->
+                node.shell(
+                    "mkdir -p %1$s; mount -t tmpfs cache %1$s; echo %2$s > %1$s/hold"
+                        .formatted(CACHE, restic)));
     cluster.first().shell("systemd-run --quiet pcctl " + command);
-    Predicate<RealNode> held = node -> node.run("test", "-e", "/run/held").ok();
+    Predicate<RealNode> held = node -> node.run("test", "-e", CACHE + "/held").ok();
     Await.until(TIMEOUT, "restic " + restic, () -> lab.nodes().stream().anyMatch(held));
     OperationId id =
         cluster.read(OperationList.class, "operation ls").operations().stream()
@@ -104,7 +113,7 @@ class InterruptedBackupTest {
     lab.node(leader).output("systemctl", "start", "personal-containers-manager");
     RealNode victim = lab.nodes().stream().filter(held).findFirst().orElseThrow();
     lab.kill(List.of(victim.name()));
-    LabStack.runningNodes(lab).forEach(node -> node.shell("rm /run/hold"));
+    LabStack.runningNodes(lab).forEach(node -> node.shell("rm " + CACHE + "/hold"));
     lab.boot(victim.name(), BrickDiskState.ATTACHED);
     cluster.pcctl("operation show " + id + " --watch");
   }

@@ -47,9 +47,6 @@ class NodesGuideTest {
   private static final String APPROVE_ALL =
       "for id in $(" + PENDING_APPROVALS + "); do pcctl cluster approve $id --yes; done";
 
-  /** More than enough to confirm the new machine and every approval for the old one. */
-  private static final String CONFIRMATIONS = "y\n".repeat(9);
-
   private final Map<String, String> answers =
       new HashMap<>(
           Map.of(
@@ -66,7 +63,7 @@ class NodesGuideTest {
               ADMIT,
               "y\n",
               REPLACE,
-              CONFIRMATIONS,
+              "y\n",
               APPROVE,
               "y\n"));
 

@@ -275,6 +275,21 @@ final class BackupSimulationTest {
     assertTrue(reports(cluster, FindingCode.MAINTENANCE_WINDOW_MISSED));
   }
 
+  @Test
+  void forcedRebootStopsAtSameFindingOfAnotherStack() throws InterruptedException {
+    OperationSimulation cluster = cluster(1);
+    backUp(cluster, SHOP);
+    backUp(cluster, WIKI);
+    cluster.awaitOperations(SOON);
+    cluster.world().jobFaults().hang(BackupSimulationTest::writes);
+    assertEnds(Operation.State.FAILED, cluster, restore(cluster, SHOP), DEADLINE);
+    restore(cluster, WIKI);
+    cluster.run(Duration.ofMinutes(10));
+
+    assertEnds(Operation.State.FAILED, cluster, reboot(cluster), Duration.ofMinutes(40));
+    assertEnds(Operation.State.SUCCEEDED, cluster, reboot(cluster), DEADLINE);
+  }
+
   static LongStream seeds() {
     return LongStream.range(0, Long.getLong("operation.seeds", 6));
   }

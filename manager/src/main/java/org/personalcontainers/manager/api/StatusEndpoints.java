@@ -28,6 +28,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
+import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.manager.cluster.node.NodeSafetyView;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
@@ -169,7 +170,19 @@ record StatusEndpoints(
         affectedNodes(requested.step()),
         requested.step().description(),
         requested.step().impact(),
-        state);
+        state,
+        rebuiltNode(requested.step()));
+  }
+
+  private static Optional<NodeName> rebuiltNode(Step step) {
+    return switch (step) {
+      case StorageStep.RestorePeer restore -> Optional.of(restore.node());
+      case WriteLedger(LedgerEntry.PeerReplaced peer) -> Optional.of(peer.node());
+      case StorageStep.ReplaceBrick replace
+          when replace.oldBrick().node().equals(replace.newBrick().node()) ->
+          Optional.of(replace.newBrick().node());
+      default -> Optional.empty();
+    };
   }
 
   private static List<NodeName> affectedNodes(Step step) {

@@ -125,11 +125,17 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                         Stream.of(service.name().value()), text(node, "hostname").stream()),
                     node.itemsAt("networks", key.value(), "aliases").stream()
                         .flatMap(alias -> alias.text().stream())))
-        .filter(name -> !name.matches("[A-Za-z0-9-]+|" + stack + "_[\\w-]+"))
-        .map(
-            name ->
-                "the name %s on a shared network must have only letters, digits and hyphens, or start with %s_"
-                    .formatted(name, stack));
+        .flatMap(name -> dnsNameProblem(name).stream());
+  }
+
+  private Optional<String> dnsNameProblem(String name) {
+    if (name.matches("(?i)traefik|haproxy")) {
+      return Optional.of("the name %s on a shared network belongs to the ingress".formatted(name));
+    }
+    return Optional.of(
+            "the name %s on a shared network must have only letters, digits and hyphens, or start with %s_"
+                .formatted(name, stack))
+        .filter(_ -> !name.matches("[A-Za-z0-9-]+|" + stack + "_[\\w-]+"));
   }
 
   private static Stream<String> options(ComposeNode service) {

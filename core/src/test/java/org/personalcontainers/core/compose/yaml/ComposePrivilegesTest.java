@@ -50,6 +50,7 @@ class ComposePrivilegesTest {
           volumes: ["${DIR}:/s"] | | /etc
           volumes: [/opt/docker/private:/s] | | /opt/docker/private
           networks: {proxy_traefik: {aliases: [smtp.example.org]}} | networks: {proxy_traefik: {external: true}} | smtp.example.org
+          networks: {proxy_traefik: {aliases: [Traefik]}} | networks: {proxy_traefik: {external: true}} | belongs to the ingress
           networks: {proxy_traefik: {aliases: [tracing_jaeger]}} | networks: {proxy_traefik: {external: true}} | tracing_jaeger
           hostname: "{{.Service.Labels.x}}" | networks: {default: {external: true, name: proxy_traefik}} | .Service
           configs: [c] | configs: {c: {content: a, name: monitoring_rules}} | configs: c

@@ -28,7 +28,6 @@ import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.storage.backup.BackupService;
 import org.personalcontainers.manager.store.StoreResult;
 import org.personalcontainers.transport.agent.AgentEndpoints;
-import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Takes a rolling reboot or upgrade from phase to phase. Only one of them runs at a time. */
 public final class MaintenanceHandler implements OperationHandler<MaintainNodes> {

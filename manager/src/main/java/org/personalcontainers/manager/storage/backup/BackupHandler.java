@@ -41,7 +41,6 @@ import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.stack.StackFileWriter;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
-import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Gives an operation on the repository its jobs, and ends it when the planner has run them. */
 public final class BackupHandler implements OperationHandler<OperationTask.Backup> {

@@ -24,7 +24,6 @@ import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.VerificationRecord;
 import org.personalcontainers.manager.workload.stack.VolumePins;
-import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
  * Ends the operations that have moved or deleted data. Their last change is to the stacks'

@@ -35,7 +35,6 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.workload.stack.VerificationRecord;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.BoundedHttpClient;
-import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
  * Compares the copies of block volumes on the leader. It also starts a comparison each month, and

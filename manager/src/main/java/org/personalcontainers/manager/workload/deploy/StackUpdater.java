@@ -17,6 +17,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.MountStorage;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.cert.CertificateDomain;
@@ -32,6 +33,7 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
+import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
@@ -405,11 +407,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     // The database of a deployment that has not passed its health check may give no dump.
     boolean backsUp =
         wantsBackup && lookup.running().stream().allMatch(DesiredStack.Running::hasPassed);
-    List<String> allWarnings = new ArrayList<>(warnings);
-    if (wantsBackup && !backsUp) {
-      allWarnings.add(
-          "the stack was not backed up first, because its last deployment has not passed its health check");
-    }
+
     AtomicReference<Optional<OperationId>> backup = new AtomicReference<>(Optional.empty());
     context.changeReadingStore(
         state -> {
@@ -433,20 +431,35 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                   context.clock().instant()),
               List.of(StackRepository.of(context).writePending(name, revision)));
         });
+    List<String> allWarnings = new ArrayList<>(warnings);
+    if (wantsBackup && !backsUp) {
+      allWarnings.add(
+          reportSkippedBackup("its last deployment had not passed its health check", apiRequest));
+    }
     return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, allWarnings)
         .withBackup(Objects.requireNonNull(backup.get()));
   }
 
+  /** Records an event, because nobody reads the warnings of an automatic update. */
+  public String reportSkippedBackup(String cause, RequestContext apiRequest) {
+    String message = "stack %s was updated without a backup, because %s".formatted(name, cause);
+    context.recordEvent(
+        apiRequest, EventType.BACKUP_SKIPPED, EventSubject.Kind.STACK.named(name), message);
+    return message;
+  }
+
   private boolean needsBackup(StackRevision next) {
+    return effectiveRevision().filter(current -> !current.isSameVersion(next)).isPresent()
+        && hasDataToBackUp();
+  }
+
+  /** Returns false unless backups are set up. */
+  public boolean hasDataToBackUp() {
     ClusterState state = context.state();
+    BackupCoverage coverage = new BackupCoverage(new StackData(state, StackRepository.of(context)));
     return state.spec().backup().filter(backup -> !backup.paused()).isPresent()
         && effectiveRevision()
-            .filter(current -> !current.isSameVersion(next))
-            .map(
-                current ->
-                    new BackupCoverage(new StackData(state, StackRepository.of(context)))
-                        .of(name, current, true))
-            .filter(covered -> !covered.parts().isEmpty())
+            .filter(current -> !coverage.of(name, current, true).parts().isEmpty())
             .isPresent();
   }
 
