@@ -94,7 +94,7 @@ export const setUp = (settings?: Schemas["BackupSpec"]): Action => ({
       label: "Recovery key",
       type: "password",
       autocomplete: "new-password",
-      hint: "Only to restore the backups of another cluster.",
+      hint: "Only for a repository with the backups of a lost cluster.",
     },
     {
       name: "appendOnly",
@@ -330,6 +330,12 @@ function History({ version }: { version: string }) {
         </select>
       }
     >
+      {!!list.value?.unverified && (
+        <Notice
+          tone="warning"
+          title={`Not listed, because they are forged or have another recovery key: ${list.value.unverified}`}
+        />
+      )}
       <Loaded query={list}>
         {({ backups }) => (
           <Table

@@ -50,6 +50,7 @@ public final class BackgroundJobMain implements JobContext {
   private final ProcessActivity activity = new ProcessActivity();
   private JobStatus.Running reported = new JobStatus.Running(0, 0);
   private boolean stopped;
+  private volatile boolean isDelegating;
 
   BackgroundJobMain(JobFiles files, JobId id) {
     this.files = files;
@@ -130,9 +131,10 @@ public final class BackgroundJobMain implements JobContext {
   }
 
   private void reportActivity() {
-    long measured = activity.measure();
-    synchronized (this) {
-      report(new JobStatus.Running(reported.done(), reported.total(), measured));
+    if (activity.hasWorked() || isDelegating) {
+      synchronized (this) {
+        report(new JobStatus.Running(reported.done(), reported.total(), reported.activity() + 1));
+      }
     }
   }
 
@@ -150,6 +152,11 @@ public final class BackgroundJobMain implements JobContext {
   @Override
   public void includeProcess(long pid) {
     activity.include(pid);
+  }
+
+  @Override
+  public void setDelegating(boolean value) {
+    isDelegating = value;
   }
 
   @Override

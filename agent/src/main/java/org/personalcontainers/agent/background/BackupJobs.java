@@ -331,7 +331,7 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
       SavedPart saved, String path, Path target, Path writable, String script, String suffix)
       throws IOException {
     Sandbox sandbox = Sandbox.writing(writable);
-    Path temporary = writable.resolve(".restoring-" + id.operation());
+    Path temporary = writable.resolve(DataJobs.RESTORING + id.operation());
     context.run(sandbox.command("mkdir", "-p", "-m", "700", temporary.toString()));
     try {
       for (String snapshot : saved.snapshots()) {
@@ -353,6 +353,9 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
     Path writable =
         DataJobs.nearestExisting(
             job.path().isEmpty() ? Objects.requireNonNull(base.getParent()) : base);
+    if (!job.path().isEmpty()) {
+      data.deleteUnfinishedRestores(writable);
+    }
     AtomicLong bytes = new AtomicLong();
     for (String snapshot : job.saved().snapshots()) {
       restic.json(

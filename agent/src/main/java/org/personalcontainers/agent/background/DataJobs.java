@@ -26,6 +26,9 @@ import org.personalcontainers.core.spec.HostPath;
 
 /** The jobs that measure, copy and delete the data of stacks. */
 final class DataJobs {
+  /** The prefix of the directory into which a path is restored, beside its target. */
+  static final String RESTORING = ".personal-containers-restore-";
+
   /** Longer than the grace period of nearly all services. */
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(6);
 
@@ -158,6 +161,14 @@ final class DataJobs {
               .command("find", directory, "-type", "f,d", "-exec", "sync", "{}", "+"));
     } else {
       context.run("sync", "--file-system", directory);
+    }
+  }
+
+  /** Deletes what a canceled restore of a path has left in a mount. */
+  void deleteUnfinishedRestores(Path mount) throws IOException {
+    if (Files.isDirectory(mount, LinkOption.NOFOLLOW_LINKS)) {
+      context.run(
+          Sandbox.writing(mount).command("sh", "-c", "rm -rf \"$0\"*", mount + "/" + RESTORING));
     }
   }
 

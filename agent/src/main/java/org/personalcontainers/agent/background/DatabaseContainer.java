@@ -132,6 +132,18 @@ record DatabaseContainer(
             new SecureRandom().nextLong());
   }
 
+  /** Returns the directories of the node that a container can write to. */
+  List<Path> writableMounts(String container) throws IOException {
+    List<Path> paths = new ArrayList<>();
+    for (JsonNode mount : inspect("container", container).path("Mounts")) {
+      Path path = Path.of(mount.path("Source").asText());
+      if (mount.path("RW").asBoolean() && path.isAbsolute() && Files.isDirectory(path)) {
+        paths.add(path.toRealPath());
+      }
+    }
+    return paths;
+  }
+
   /** The image controls the program, and one that hangs would block all backups. */
   private String exec(String container, String... program) throws IOException {
     return context.run(
@@ -157,11 +169,13 @@ record DatabaseContainer(
         List.of("dump", "--no-lock", saved.overlay().orElseThrow(), "/" + TEMPLATE_FILE),
         output -> file.writeBytes(output.readNBytes(MAX_TEMPLATE_BYTES)));
     Template template = CODEC.read(access.requireKey().decrypt(file.toByteArray()));
+    context.setDelegating(true);
     context.run(
         "sh",
         "-c",
-        "docker image inspect \"$0\" >/dev/null 2>&1 || docker pull --quiet \"$0\"",
+        "docker image inspect \"$0\" >/dev/null 2>&1 || timeout --verbose 6h docker pull --quiet \"$0\"",
         template.image());
+    context.setDelegating(false);
     return template;
   }
 

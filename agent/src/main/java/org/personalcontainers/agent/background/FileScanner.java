@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.personalcontainers.agent.backup.Restic;
@@ -22,7 +24,7 @@ record FileScanner(Path source, List<String> excludes) {
       done
       """;
 
-  /** Passes each regular file and its size to the visitor. restic reports the unreadable ones. */
+  /** Passes each regular file and its size to the visitor. */
   void walk(ObjLongConsumer<Path> visitor) throws IOException {
     List<String> find = new ArrayList<>(List.of("find", source.toString()));
     excludes.forEach(
@@ -58,7 +60,6 @@ record FileScanner(Path source, List<String> excludes) {
         new ProcessBuilder(
                 Sandbox.reading(DataJobs.directoryOf(source))
                     .command(program.toArray(String[]::new)))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     Thread.startVirtualThread(
         () -> {
@@ -67,9 +68,28 @@ record FileScanner(Path source, List<String> excludes) {
             input.forEach(file -> out.print(file + "\0"));
           }
         });
+    CompletableFuture<Optional<String>> error = new CompletableFuture<>();
+    Thread.startVirtualThread(
+        () ->
+            error.completeAsync(
+                () ->
+                    process
+                        .errorReader(StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(Restic.VANISHED.asPredicate().negate())
+                        .reduce((first, _) -> first),
+                Runnable::run));
     try (Scanner records =
         new Scanner(process.getInputStream(), StandardCharsets.UTF_8).useDelimiter("\0")) {
       records.forEachRemaining(consumer);
+    }
+    // Without the whole list, a database would be copied like any other file.
+    if (error.join().isPresent() || process.onExit().join().exitValue() > 1) {
+      throw new IOException(
+          "cannot read the files in "
+              + source
+              + ": "
+              + error.join().orElse("the program was killed"));
     }
   }
 }

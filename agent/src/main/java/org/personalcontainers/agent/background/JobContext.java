@@ -13,6 +13,9 @@ public interface JobContext {
   /** Counts the work of a container's process as the job's own. */
   void includeProcess(long pid);
 
+  /** While a daemon works for the job, it counts as active. The caller must limit that time. */
+  void setDelegating(boolean value);
+
   CommandRunner runner();
 
   /** Runs a command without a practical time limit, and returns its output. Throws if it fails. */

@@ -49,6 +49,11 @@ final class PartSaver {
 
   private static final long MIN_DUMP_LIMIT = 1L << 30;
 
+  /**
+   * A dump gets a further second for each mebibyte of its limit, so that it cannot trickle forever.
+   */
+  private static final Duration MIN_DUMP_TIME = Duration.ofHours(2);
+
   /** Passes a dump through, and fails if its command does or if it exceeds a size. */
   private static final String LIMIT_DUMP =
 """
@@ -60,7 +65,7 @@ set -o pipefail; message=$1; shift
   private static final String COPY_SQLITE =
 """
 for file in "$0-journal" "$0-wal" "$0-shm"; do
-  [ ! -e "$file" ] || [ -f "$file" ] || { echo "$file is not a database file" >&2; exit 1; }
+  [ ! -e "$file" ] || [ -f "$file" ] || { echo "$file is not a regular file" >&2; exit 1; }
 done
 exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --bounding-set=-all,+chown,+dac_override,+fowner \\
   sqlite3 -batch -bail -init /dev/null -cmd '.timeout 30000' "$0" 'begin; select count(*) from sqlite_master' "$3"
@@ -167,6 +172,7 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
   }
 
   private JsonNode saveFiles(Path source) throws IOException {
+    data.deleteUnfinishedRestores(source);
     List<String> arguments = new ArrayList<>();
     long total = job.live() ? copyDatabases(source) : 0;
     if (job.live() || !job.first()) {
@@ -295,9 +301,7 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
                 }
               });
     }
-    // A sparse file must not raise the limit.
-    long limit =
-        MIN_DUMP_LIMIT + (source.isPresent() ? DUMP_FACTOR * data.du("-B1", source.get()) : 0);
+    long limit = MIN_DUMP_LIMIT + DUMP_FACTOR * databaseBytes(container, source);
     String tooLarge =
         "the dump exceeds %s; write a larger one to a volume with a scheduled job"
             .formatted(ByteSizes.format(limit));
@@ -312,7 +316,10 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
                 "-c",
                 LIMIT_DUMP,
                 String.valueOf(limit),
-                tooLarge));
+                tooLarge,
+                "timeout",
+                "--verbose",
+                String.valueOf(MIN_DUMP_TIME.toSeconds() + (limit >> 20))));
     arguments.addAll(
         dump.command().isPresent()
             ? List.of("docker", "exec", container, "sh", "-c", dump.command().get())
@@ -342,6 +349,16 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
     }
     bytes = Math.max(bytes, dumped);
     return summary;
+  }
+
+  /** Measures the used space, because a sparse file must not raise the limit of a dump. */
+  private long databaseBytes(String container, Optional<Path> source) throws IOException {
+    long total = 0;
+    for (Path path :
+        source.isPresent() ? List.of(source.get()) : databases.writableMounts(container)) {
+      total += data.du("-B1", path);
+    }
+    return total;
   }
 
   /** The output of a plain pg_dump would load without an error, but into the wrong database. */

@@ -1,5 +1,8 @@
 package org.personalcontainers.agent.background;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,8 +30,9 @@ record Sandbox(List<String> mounts) {
           cd -P "$2"; mkdir -p "$root$2"
           case $1 in *nosymfollow) [ "$(env pwd -P)" = "$2" ] || { echo "$2 has a symbolic link" >&2; exit 1; } ;; esac
           mount --no-canonicalize -o "bind,$1" . "$root$2"
+        elif [ "${1%nosymfollow}" != "$1" ]; then
+          echo "$2 is not a readable directory" >&2; exit 1
         elif [ -e "$2" ]; then
-          case $1 in *nosymfollow) echo "$2 is not a directory" >&2; exit 1 ;; esac
           mkdir -p "$root${2%/*}"; : > "$root$2"; mount -o "bind,$1" "$2" "$root$2"
         fi
         shift 2
@@ -43,16 +47,31 @@ record Sandbox(List<String> mounts) {
       new Sandbox(List.of("ro", "/usr", "rw", "/dev/null", "rw", "/dev/urandom"));
 
   /** Returns a sandbox that can read a directory of a container. Its path must have no links. */
-  static Sandbox reading(Path data) {
-    return EMPTY.with("ro" + UNTRUSTED, data);
+  static Sandbox reading(Path data) throws IOException {
+    return EMPTY.withData("ro", data);
   }
 
-  static Sandbox writing(Path data) {
+  static Sandbox writing(Path data) throws IOException {
     return EMPTY.andWriting(data);
   }
 
-  Sandbox andWriting(Path data) {
-    return with("rw" + UNTRUSTED, data);
+  Sandbox andWriting(Path data) throws IOException {
+    return withData("rw", data);
+  }
+
+  /** A recursive bind mount would not pass the options on to a disk that is mounted in the data. */
+  private Sandbox withData(String mode, Path data) throws IOException {
+    Sandbox all = with(mode + UNTRUSTED, data);
+    for (String line :
+        new String(Files.readAllBytes(Path.of("/proc/self/mountinfo")), StandardCharsets.UTF_8)
+            .lines()
+            .toList()) {
+      Path point = Path.of(line.split(" ", -1)[4].translateEscapes());
+      if (point.startsWith(data) && !point.equals(data)) {
+        all = all.with(mode + UNTRUSTED, point);
+      }
+    }
+    return all;
   }
 
   private Sandbox with(String options, Path path) {
@@ -78,9 +97,10 @@ record Sandbox(List<String> mounts) {
     return words.contains(SCRIPT) ? words.get(words.indexOf("--") + 1) : words.getFirst();
   }
 
+  /** An automount appears only in a namespace that follows the node's. */
   String[] command(String... program) {
     return Stream.of(
-            Stream.of("unshare", "--mount", "sh", "-ec", SCRIPT, "sh"),
+            Stream.of("unshare", "--mount", "--propagation=slave", "sh", "-ec", SCRIPT, "sh"),
             mounts.stream(),
             Stream.of("--"),
             Stream.of(program))

@@ -38,8 +38,8 @@ public final class Restic {
   private static final long SMALL_MEMORY_KIB = 2L << 20;
 
   /** A running service can delete a file after restic has listed it. */
-  private static final Pattern VANISHED =
-      Pattern.compile("no such file or directory|stale (NFS )?file handle");
+  public static final Pattern VANISHED =
+      Pattern.compile("(?i)no such file or directory|stale (NFS )?file handle");
 
   /** restic would retry this error of S3 for 15 minutes. Its init command creates the bucket. */
   private static final String NO_BUCKET = "specified bucket does not exist";
@@ -157,17 +157,19 @@ public final class Restic {
     return new Restic(this, prefix);
   }
 
-  /** Returns the directories that restic and ssh write to. */
+  /** Returns the directories that restic, ssh and rclone write to. */
   public List<Path> writablePaths() {
-    return Stream.concat(
-            Stream.of(
-                secrets.toString(),
-                environment.get("TMPDIR"),
-                environment.get("RESTIC_CACHE_DIR"),
-                SSH_DIRECTORY),
-            Stream.of(access.repository().value()).filter(_ -> access.repository().isDirectory()))
-        .map(Path::of)
-        .toList();
+    String repository = access.repository().value();
+    List<String> paths = new ArrayList<>(List.of(secrets.toString()));
+    Stream.of("TMPDIR", "RESTIC_CACHE_DIR").map(environment::get).forEach(paths::add);
+    if (access.repository().isDirectory()) {
+      paths.add(repository);
+    } else if (repository.startsWith("sftp:")) {
+      paths.add(SSH_DIRECTORY);
+    } else if (repository.startsWith("rclone:")) {
+      paths.addAll(List.of(SSH_DIRECTORY, "/root/.config/rclone"));
+    }
+    return paths.stream().map(Path::of).toList();
   }
 
   public static Path createPrivateDirectory(Path directory) throws IOException {

@@ -43,17 +43,26 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
 
   private static final String SIGNATURE = "signature";
 
+  /** Other and longer tags are dropped, so that a forged snapshot needs no more memory. */
+  private static final Set<String> NAMES =
+      Set.of("run", "stack", "reason", "parts", "bytes", "revision", "time", "sha256", SIGNATURE);
+
+  private static final int MAX_LENGTH = 100;
+
   /** Only the signed tag has a time that can be trusted. */
   static ResticSnapshot of(JsonNode json) {
     Map<String, String> tags = new HashMap<>();
     json.path("tags")
         .valueStream()
         .map(tag -> tag.asText().split("=", 2))
-        .filter(pair -> pair.length == 2)
+        .filter(
+            pair -> pair.length == 2 && NAMES.contains(pair[0]) && pair[1].length() <= MAX_LENGTH)
         .forEach(pair -> tags.put(pair[0], pair[1]));
     String millis = tags.getOrDefault("time", "");
     Instant time = Instant.ofEpochMilli(millis.matches("[0-9]{1,15}") ? Long.parseLong(millis) : 0);
-    return new ResticSnapshot(json.path("id").asText(), json.path("hostname").asText(), time, tags);
+    String host = json.path("hostname").asText();
+    return new ResticSnapshot(
+        json.path("id").asText(), host.length() > MAX_LENGTH ? "" : host, time, tags);
   }
 
   public static List<String> tags(String run, Optional<StackName> stack) {

@@ -2,7 +2,10 @@ package org.personalcontainers.agent.backup;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,8 +18,9 @@ import org.personalcontainers.transport.disk.IoErrorText;
 import org.personalcontainers.transport.http.AgentErrorException;
 
 /**
- * Runs reads of the repository one at a time. A read that outlasts its request continues, and the
- * repeated request gets its result. Thread-safe.
+ * Runs reads of the repository one at a time. A read that outlasts its request continues. Its
+ * result is kept for a while, because the repeated request can have to wait for a further read.
+ * Thread-safe.
  */
 final class SlowReads {
   private static final int MAX_READS = 16;
@@ -24,6 +28,9 @@ final class SlowReads {
   private final Duration timeout;
   private final Semaphore running = new Semaphore(1, true);
   private final Map<Object, CompletableFuture<Object>> reads = new ConcurrentHashMap<>();
+
+  private final Set<CompletableFuture<Object>> slow =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   SlowReads(Duration timeout) {
     this.timeout = timeout;
@@ -39,16 +46,18 @@ final class SlowReads {
     if (reads.size() >= MAX_READS && !reads.containsKey(key)) {
       throw new IOException("restic is busy with other requests");
     }
+
     CompletableFuture<Object> result = reads.computeIfAbsent(key, _ -> start(key, lifetime, read));
     try {
       return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
+      slow.add(result);
       throw new AgentErrorException(ErrorCode.IN_PROGRESS, "the repository is still being read");
     } catch (ExecutionException e) {
       throw new IOException(
           e.getCause() instanceof IOException io ? IoErrorText.of(io) : e.getMessage(), e);
     } finally {
-      if (result.isDone()) {
+      if (result.isDone() && (!slow.contains(result) || result.isCompletedExceptionally())) {
         reads.remove(key, result);
       }
     }

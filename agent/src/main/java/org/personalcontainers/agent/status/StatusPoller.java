@@ -7,6 +7,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.personalcontainers.core.node.AgentJob;
+import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.status.NodeStatus;
 
 /**
@@ -268,8 +269,7 @@ public final class StatusPoller {
         if (watchers == 0) {
           requested.await();
         } else {
-          requested.awaitNanos(
-              Math.min(timing.fingerprintInterval().toNanos(), interval.toNanos()));
+          requested.awaitNanos(Math.min(fingerprintInterval().toNanos(), interval.toNanos()));
         }
       }
       Object previous = lastFingerprint;
@@ -284,6 +284,15 @@ public final class StatusPoller {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** An operation waits for the end of each of its jobs. */
+  private Duration fingerprintInterval() {
+    boolean hasJob =
+        latest.stream()
+            .flatMap(it -> it.stableStatus().jobs().stream())
+            .anyMatch(job -> job.status() instanceof JobStatus.Running);
+    return timing.fingerprintInterval().dividedBy(hasJob ? 10 : 1);
   }
 
   /**

@@ -259,18 +259,23 @@ public final class ImageLoader {
 
   /** A layer can be compressed, or have sparse files. Each entry takes at least one block. */
   private Optional<String> checkUnpackedSize(long archiveBytes) throws IOException {
-    long space =
-        Files.getFileStore(scratch).getUsableSpace() - archiveBytes - DataUsage.RESERVE_BYTES;
+
     String script =
 """
 set -o pipefail; shopt -s nullglob; cd "$0"
+free=$(df --output=avail -B1 "$(docker info -f '{{.DockerRootDir}}')" | tail -1)
 for layer in *.tar; do tar --numeric-owner -tvf "$layer" || exit; done |
-  awk -v space="$1" '(total += $3 + 4096) > space { print "the system disk has too little space for the unpacked image"; exit 1 }'
+  awk -v space=$((free - $1)) '(total += $3 + 4096) > space { print "the disk has too little space for the unpacked image"; exit 1 }'
 """;
     return switch (new ProcessCommandRunner(List.of())
         .run(
             Duration.ofMinutes(30),
-            List.of("bash", "-c", script, scratch.toString(), String.valueOf(space)))) {
+            List.of(
+                "bash",
+                "-c",
+                script,
+                scratch.toString(),
+                String.valueOf(archiveBytes + DataUsage.RESERVE_BYTES)))) {
       case CommandRunner.Exited exited ->
           Optional.of((exited.stdout().isBlank() ? exited.stderr() : exited.stdout()).strip())
               .filter(_ -> exited.exitCode() != 0);

@@ -28,6 +28,9 @@ final class FileTreeCopyTest implements JobContext {
   public void includeProcess(long pid) {}
 
   @Override
+  public void setDelegating(boolean value) {}
+
+  @Override
   public void progress(long done, long total) {}
 
   @Override

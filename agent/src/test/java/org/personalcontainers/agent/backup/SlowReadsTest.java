@@ -16,7 +16,7 @@ class SlowReadsTest {
   private static final Duration LIFETIME = Duration.ofMinutes(1);
 
   @Test
-  void repeatedRequestGetsResultOfFirstReadOnce() throws IOException, InterruptedException {
+  void keepsOnlyResultOfSlowRead() throws IOException, InterruptedException {
     SlowReads reads = new SlowReads(Duration.ofSeconds(1));
     Semaphore server = new Semaphore(0);
     AtomicInteger started = new AtomicInteger();
@@ -29,10 +29,12 @@ class SlowReadsTest {
 
     AgentErrorException first =
         assertThrows(AgentErrorException.class, () -> reads.await("list", LIFETIME, read));
-    server.release(2);
+    server.release(3);
 
     assertEquals(ErrorCode.IN_PROGRESS, first.error().code());
     assertEquals(1, reads.await("list", LIFETIME, read));
-    assertEquals(2, reads.await("list", LIFETIME, read));
+    assertEquals(1, reads.await("list", LIFETIME, read));
+    assertEquals(2, reads.await("other", LIFETIME, read));
+    assertEquals(3, reads.await("other", LIFETIME, read));
   }
 }

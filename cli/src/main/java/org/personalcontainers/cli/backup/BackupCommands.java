@@ -220,12 +220,20 @@ public final class BackupCommands {
 
   private static ExitCode history(Invocation cli) {
     boolean all = cli.isSet(ALL);
+    BackupList list = cli.send(ApiEndpoints.LIST_BACKUPS.with(ApiParameters.ALL_CLUSTERS, all));
+    if (list.unverified() > 0) {
+      cli.warn(
+          "not listed, because they are forged or have another recovery key: "
+              + list.unverified()
+              + "\nFor the backups of a lost cluster, give its key to pcctl backup init with --key-file.");
+    }
     List<BackupList.Item> backups =
-        cli.send(ApiEndpoints.LIST_BACKUPS.with(ApiParameters.ALL_CLUSTERS, all)).backups().stream()
+        list.backups().stream()
             .filter(
                 it -> !cli.hasArgument(0) || BackupTables.name(it.stack()).equals(cli.argument(0)))
             .toList();
-    return cli.print(new BackupList(backups), BackupTables.backups(backups, all));
+    return cli.print(
+        new BackupList(backups, list.unverified()), BackupTables.backups(backups, all));
   }
 
   private static CliCommand filesCommand() {

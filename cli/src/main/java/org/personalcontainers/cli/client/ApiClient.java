@@ -38,6 +38,9 @@ import org.personalcontainers.transport.http.StreamedResponse;
  * user.
  */
 public final class ApiClient implements AutoCloseable {
+  private static final String SLOW_READ =
+      "reading the backup repository; the first time can take minutes";
+
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   /** Several keep-alive intervals of the manager. */
@@ -186,6 +189,12 @@ public final class ApiClient implements AutoCloseable {
 
   /** Copies a file of any size. Throws if the response breaks off. */
   public void download(ApiCall<?, byte[]> call, OutputStream out) {
+    while (!tryDownload(call, out)) {
+      warnings.accept(SLOW_READ);
+    }
+  }
+
+  private boolean tryDownload(ApiCall<?, byte[]> call, OutputStream out) {
     try (StreamedResponse response =
         transport.stream(
             call.endpoint().method(),
@@ -193,9 +202,14 @@ public final class ApiClient implements AutoCloseable {
             call.encodeBody(),
             TIMEOUT)) {
       if (response.status() != 200) {
-        throw toException(response.readAll(MAX_ERROR_BYTES, STREAM_TIMEOUT));
+        ClientResponse error = response.readAll(MAX_ERROR_BYTES, STREAM_TIMEOUT);
+        if (parseError(error).code() == ErrorCode.IN_PROGRESS) {
+          return false;
+        }
+        throw toException(error);
       }
       response.body().transferTo(out);
+      return true;
     } catch (IOException e) {
       throw CliException.failed("the download is incomplete: " + e.getMessage());
     }
@@ -237,7 +251,7 @@ public final class ApiClient implements AutoCloseable {
         ClientResponse response = transport.call(method, target.toString(), body, timeout.get());
         // The manager has waited for the read, and the agent limits its time.
         while (!response.isSuccess() && parseError(response).code() == ErrorCode.IN_PROGRESS) {
-          warnings.accept("reading the backup repository; the first time can take minutes");
+          warnings.accept(SLOW_READ);
           response = transport.call(method, target.toString(), body, timeout.get());
         }
         if (!canRetry(response, repeatable) || System.nanoTime() - deadline >= 0) {

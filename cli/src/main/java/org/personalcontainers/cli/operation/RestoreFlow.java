@@ -30,7 +30,7 @@ public record RestoreFlow(Invocation cli) {
               + BackupTables.time(preview.backups().getFirst().time())
               + ", and stops its stack meanwhile; "
               + (cli.isSet(CliOptions.NO_BACKUP)
-                  ? "that data is lost"
+                  ? "the current data is lost"
                   : "its files are backed up first"));
     }
     if (dryRun) {

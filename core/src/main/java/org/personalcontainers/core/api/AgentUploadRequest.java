@@ -12,7 +12,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
  */
 public record AgentUploadRequest(HostPath volume, HostPath path, Optional<UploadPiece> piece) {
   public AgentUploadRequest {
-    if (!path.isBelow(volume.resolve("services"))) {
+    if (!path.isBelow(piece.isEmpty() ? volume : volume.resolve("services"))) {
       throw new InvalidValueException(
           "cannot upload to " + path, "use a path below " + volume.resolve("services"));
     }

@@ -6,9 +6,14 @@ import java.util.Optional;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.StoredDefault;
 
-/** The complete backups in the repository, newest first. */
-public record BackupList(List<Item> backups) {
+/**
+ * The complete backups in the repository, newest first.
+ *
+ * @param unverified the number of further ones that the cluster's recovery key has not signed
+ */
+public record BackupList(List<Item> backups, @StoredDefault("0") int unverified) {
   public BackupList {
     backups = List.copyOf(backups);
   }

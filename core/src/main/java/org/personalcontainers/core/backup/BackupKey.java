@@ -18,9 +18,9 @@ public record BackupKey(String value) {
   private static final byte[] HEADER = "Salted__".getBytes(StandardCharsets.US_ASCII);
   private static final int SALT_END = 16;
 
-  /** Returns the key for the parts of one backup, which tells nothing about the others. */
-  public BackupKey forRun(String run) {
-    return new BackupKey(HexFormat.of().formatHex(hmac(bytes("run " + run))));
+  /** Returns the key for one dump of one backup, which tells nothing about the others. */
+  public BackupKey forDump(String run, String name) {
+    return new BackupKey(HexFormat.of().formatHex(hmac(bytes("dump " + run + " " + name))));
   }
 
   public String sign(String text) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.personalcontainers.core.operation.BackupJob;
+import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -15,7 +16,7 @@ import org.personalcontainers.core.spec.SortedCopies;
  * @param environment the credentials of the backend; see {@link #isCredential}
  * @param host restic's host name for all snapshots of this cluster, and of clusters restored from
  *     it
- * @param key the recovery key on a manager node; a worker gets at most the key of one backup
+ * @param key the recovery key on a manager node; a worker gets at most the key of one dump
  */
 public record RepositoryAccess(
     RepositoryUrl repository,
@@ -59,12 +60,17 @@ public record RepositoryAccess(
     return withKey(
         switch (job) {
           case BackupJob.SaveManifest _, BackupJob.Forget _ -> key.filter(_ -> isManager);
-          case BackupJob.SavePart save -> key.map(it -> it.forRun(save.run()));
+          case BackupJob.SavePart save -> keyOf(Optional.of(save.run()), save.part());
           case BackupJob.RestorePart restore ->
-              key.flatMap(it -> restore.saved().run().map(it::forRun));
-          case BackupJob.TestPart test -> key.flatMap(it -> test.saved().run().map(it::forRun));
+              keyOf(restore.saved().run(), restore.saved().part());
+          case BackupJob.TestPart test -> keyOf(test.saved().run(), test.saved().part());
           case BackupJob.CheckRestore _, BackupJob.RestorePath _ -> Optional.empty();
         });
+  }
+
+  private Optional<BackupKey> keyOf(Optional<String> run, BackupPart part) {
+    return run.filter(_ -> part.dump().isPresent())
+        .flatMap(tag -> key.map(it -> it.forDump(tag, part.name())));
   }
 
   public BackupKey requireKey() throws IOException {

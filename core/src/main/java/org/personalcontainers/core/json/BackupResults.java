@@ -2,6 +2,7 @@ package org.personalcontainers.core.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupResult;
 import org.personalcontainers.core.operation.SavedPart;
@@ -24,6 +25,21 @@ public final class BackupResults {
         .filter(type::isInstance)
         .map(type::cast)
         .toList();
+  }
+
+  /**
+   * Returns whether a manager can sign what a node has reported. A restore passes the path to
+   * restic as an argument, on any node.
+   */
+  public static boolean fits(String result, BackgroundJob job) {
+    List<BackupResult.Saved> saved =
+        DecodeException.ifDecodable(() -> of(List.of(result), BackupResult.Saved.class))
+            .orElse(List.of());
+    return job instanceof BackgroundJob.Backup(BackupJob.SavePart save, _)
+        ? saved.stream()
+            .map(BackupResult.Saved::part)
+            .anyMatch(it -> it.part().equals(save.part()) && it.path().startsWith("/"))
+        : saved.isEmpty();
   }
 
   /** Returns the parts that a manifest lists. */

@@ -115,6 +115,18 @@ public record Operations(List<Operation> all) {
         .anyMatch(operation -> operation.approved() && operation.task().equals(deletion));
   }
 
+  /** Returns the restore that has written only a part of the cluster's shared files. */
+  public Optional<Operation> partialSharedFiles() {
+    return unfinished().stream()
+        .filter(
+            it ->
+                !it.isRunning()
+                    && it.task() instanceof OperationTask.Backup task
+                    && task.writes()
+                    && task.action().stack().isEmpty())
+        .findFirst();
+  }
+
   public OperationId nextId() {
     return OperationId.of(all.isEmpty() ? 1 : all.getLast().id().number() + 1);
   }

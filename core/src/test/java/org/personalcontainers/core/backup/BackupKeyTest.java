@@ -19,6 +19,6 @@ class BackupKeyTest {
     assertArrayEquals(
         plain, KEY.decrypt(Base64.getDecoder().decode("U2FsdGVkX18sPeBSnFDIRP97t2SqHg==")));
     assertArrayEquals(plain, KEY.decrypt(KEY.encrypt(plain, 7)));
-    assertFalse(Arrays.equals(plain, KEY.forRun("1").decrypt(KEY.encrypt(plain, 7))));
+    assertFalse(Arrays.equals(plain, KEY.forDump("1", "db.sql").decrypt(KEY.encrypt(plain, 7))));
   }
 }

@@ -88,6 +88,29 @@ class BackupGuideTest {
 
   @Test
   @Order(2)
+  void wrongRecoveryKeyIsRefusedAndNewPasswordReplacesOldOne() {
+    String restic = "restic -r /mnt/nas/backups -p /root/password cat config";
+    String refusal =
+        node.shell(
+            "echo aaaaa-aaaaa-aaaaa-aaaaa-aaaaa-aaaaa > /root/other; ! pcctl backup init /mnt/nas/backups --key-file /root/other 2>&1");
+    assertTrue(refusal.contains("fits no backup"), refusal);
+
+    String password = node.shell("pcctl backup passwd --yes | sed -n 's/^Password: *//p'");
+
+    node.shell("! " + restic);
+    node.shell("echo %s > /root/password; %s".formatted(password, restic));
+    assertEquals("text", pcctl("backup download wiki web:/data/home.md"));
+    String manifest =
+        """
+        key=$(pcctl backup sheet | sed -n 's/^Recovery key: *//p')
+        restic -r /mnt/nas/backups -p /root/password dump --tag stack=wiki,manifest latest /manifest.json.enc |
+          openssl enc -d -aes-256-ctr -iter 1 -pass pass:$key
+        """;
+    assertTrue(node.shell(manifest).contains("home.md"));
+  }
+
+  @Test
+  @Order(3)
   void scheduleBacksUpAndDeletesIncompleteBackups() {
     String restic = "restic -r /mnt/nas/backups -p /root/password ";
     String host =
@@ -121,7 +144,7 @@ class BackupGuideTest {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void worksWithS3() {
     ServiceContainers.Service s3 = ServiceContainers.create(lab, "versity/versitygw");
     s3.withCommand("--port=:9000", "--access=access", "--secret=s3-secret", "posix", "/data")
@@ -134,7 +157,7 @@ class BackupGuideTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void worksWithSftp() {
     node.shell(
         "ssh-keygen -qt ed25519 -N '' -f /root/key && mkdir -p /root/.ssh && cat /root/key.pub >> /root/.ssh/authorized_keys");
@@ -143,7 +166,7 @@ class BackupGuideTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void worksWithAppendOnlyServer() {
     ServiceContainers.Service server = ServiceContainers.create(lab, "restic/rest-server");
     server
@@ -163,7 +186,7 @@ class BackupGuideTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void restoreCanBeUndoneAfterExclusionAndAfterRemoval() {
     String file = "/var/lib/docker/volumes/wiki_data/_data/new";
     String old = lastBackup();
@@ -194,7 +217,7 @@ class BackupGuideTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void testsSampleOfFileThatIsTooLargeToRestore() {
     node.shell("truncate --size=2200M /var/lib/docker/volumes/wiki_data/_data/film");
     node.shell(

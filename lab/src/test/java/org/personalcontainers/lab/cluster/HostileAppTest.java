@@ -59,7 +59,7 @@ class HostileAppTest {
   private static final String SWAP =
       """
       until pid=$(find $(pgrep -x "$1" | sed 's#.*#/proc/&/fd#') /dev/null -lname '*/d/a[12]*' -o -lname '*/d/.a[12]*' 2>/dev/null | cut -d/ -f3 | grep -m1 .); do :; done
-      kill -STOP $pid; mv "$2/d" "$2/moved"; ln -s "$3" "$2/d"; kill -CONT $pid
+      kill -STOP $pid; mv "$2/d" "$2/moved"; ln -s "$3" "$2/d" && touch /run/swapped; kill -CONT $pid
       """;
 
   private RealLab lab;
@@ -84,7 +84,7 @@ class HostileAppTest {
     node.shell("printf " + CLUSTER_SECRET + " | pcctl secret set private");
     deploy("wiki", "");
     deploy("evil", "");
-    pcctl("stack exec wiki web cp /etc/passwd /data/page");
+    node.output("pcctl", "stack", "exec", "wiki", "web", "sh", "-c", "echo text > /data/page");
     pcctl("backup init /mnt/backups");
     node.shell(
         "pcctl cluster show -o yaml | sed -E 's/^(  schedule|  restore_test): .*/\\1: never/' | pcctl cluster apply --yes --file -");
@@ -99,7 +99,7 @@ class HostileAppTest {
   @BeforeEach
   void deleteFiles() {
     deploy("evil", "");
-    attack("find /data -mindepth 1 -delete");
+    attack("rm -rf /data/*");
   }
 
   @AfterEach
@@ -148,7 +148,7 @@ class HostileAppTest {
         target);
     attempt(arguments);
     node.run("systemctl", "stop", "swap");
-    node.shell("test -d %s/moved".formatted(data));
+    node.shell("rm /run/swapped");
   }
 
   @ParameterizedTest
@@ -217,13 +217,26 @@ class HostileAppTest {
   }
 
   @Test
+  void diskInsideVolumeIsBackedUp() {
+    node.shell(
+        "mkdir '%1$s/a disk'; mount -t tmpfs disk '%1$s/a disk'; echo photo > '%1$s/a disk/file'"
+            .formatted(DATA));
+    CommandResult result = attempt("backup run evil");
+    node.shell("umount '%s/a disk'".formatted(DATA));
+
+    assertTrue(result.ok());
+    assertEquals(
+        "photo", node.output("pcctl", "backup", "download", "evil", "web:/data/a disk/file"));
+  }
+
+  @Test
   void fifoInPlaceOfJournalFailsOnlyItsOwnBackup() {
     attack("cd /data; sqlite3 a.db 'create table t(x)'; mkfifo a.db-journal");
     pcctl("backup run evil --no-wait");
 
     LabStack.pcctl(lab, SOON, "backup run wiki");
 
-    assertFails("backup run evil", "a.db-journal is not a database file");
+    assertFails("backup run evil", "a.db-journal is not a regular file");
   }
 
   @Test
@@ -294,7 +307,7 @@ class HostileAppTest {
     node.shell(forge.formatted(RESTIC.replace("--no-lock ", "")));
 
     assertEquals(before, history());
-    assertTrue(pcctl("backup download wiki web:/data/page").startsWith("root:"));
+    assertEquals("text", pcctl("backup download wiki web:/data/page"));
   }
 
   private List<BackupList.Item> history() {

@@ -30,6 +30,9 @@ public final class OperationDriver {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
+  /** A handler that was still running has not seen the last change. */
+  private static final Duration BUSY_INTERVAL = Duration.ofMillis(200);
+
   private final ApiContext context;
   private final List<OperationHandler<?>> handlers;
   private final Executor executor;
@@ -62,10 +65,9 @@ public final class OperationDriver {
             Duration.ZERO,
             () -> {
               long changes = context.cluster().changes();
+              Duration delay = busy.isEmpty() ? INTERVAL : BUSY_INTERVAL;
               runPass(Duration.ofNanos(System.nanoTime()));
-              context
-                  .cluster()
-                  .awaitChange(changes, deadlines.isEmpty() ? IDLE_INTERVAL : INTERVAL);
+              context.cluster().awaitChange(changes, deadlines.isEmpty() ? IDLE_INTERVAL : delay);
             });
   }
 

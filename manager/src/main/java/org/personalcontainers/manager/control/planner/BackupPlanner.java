@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.personalcontainers.core.json.BackupResults;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackupAction;
@@ -88,7 +89,12 @@ record BackupPlanner(
                 id,
                 new JobStatus.Failed(
                     "cannot %s on %s: %s".formatted(job.description(), node, message)));
-        case JobStatus.Succeeded succeeded -> finish(id, succeeded);
+        case JobStatus.Succeeded succeeded ->
+            finish(
+                id,
+                BackupResults.fits(succeeded.result(), job)
+                    ? succeeded
+                    : new JobStatus.Failed(node + " has reported an invalid result"));
       }
     }
   }

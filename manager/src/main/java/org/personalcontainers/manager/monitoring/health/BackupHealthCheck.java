@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.personalcontainers.core.api.BackupStatus;
+import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.health.EventSubject;
@@ -49,11 +50,11 @@ final class BackupHealthCheck implements HealthCheck {
           EventSubject.CLUSTER,
           "This cluster was restored. It makes no backups, updates no images and sends no heartbeat.",
           "When the original cluster is gone, run: pcctl cluster resume");
-    } else if (records.access(spec).isEmpty()) {
+    } else if (records.access(spec).flatMap(RepositoryAccess::key).isEmpty()) {
       findings.warning(
           FindingCode.BACKUP_REPOSITORY_UNREACHABLE,
           EventSubject.CLUSTER,
-          "The cluster has no password for the backup repository in cluster.yml.",
+          "The cluster has no password or recovery key for the backup repository in cluster.yml.",
           "Run: pcctl backup init " + spec.backup().get().repository());
     } else {
       BackupRecords.Results results = records.results();
@@ -76,6 +77,19 @@ final class BackupHealthCheck implements HealthCheck {
   }
 
   private static void checkRestores(HealthInput input, FindingCollector findings) {
+    input
+        .cluster()
+        .ledger()
+        .operations()
+        .partialSharedFiles()
+        .ifPresent(
+            failed ->
+                findings.warning(
+                    FindingCode.RESTORE_FAILED,
+                    EventSubject.CLUSTER,
+                    "Only a part of the shared files is restored, because operation %s did not finish."
+                        .formatted(failed.id()),
+                    "Restore them again. For the cause, run: pcctl operation show " + failed.id()));
     input
         .cluster()
         .stacks()

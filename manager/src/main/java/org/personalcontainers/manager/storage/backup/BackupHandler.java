@@ -65,7 +65,10 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
     BackupProgress progress = task.progress().orElse(null);
     try {
       if (progress == null) {
-        if (!new BackupQueue(context.state().ledger().operations(), context.clock().instant())
+        if (!new BackupQueue(
+                context.state().ledger().operations(),
+                context.lastPass().input(),
+                context.clock().instant())
             .isNext(running.operation())) {
           return Wait.TURN;
         }

@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.api.BackupStatus;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.StackTasks;
 import org.personalcontainers.core.backup.BackupManifest;
@@ -32,6 +33,8 @@ import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.BackupProgress;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -56,6 +59,9 @@ import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 
 /** Chooses the jobs of one operation, or of one stage of a restore. */
 final class BackupJobList {
+  private static final int BACKUP_ATTEMPTS = 3;
+  private static final int FIRST_BACKUP_ATTEMPTS = 20;
+
   private final ApiContext context;
   private final RepositoryClient repository;
   private final Optional<StackName> stack;
@@ -171,6 +177,10 @@ final class BackupJobList {
 
   BackupProgress backUp(BackupAction.Reason reason) {
     stack.ifPresent(data::requireCompleteData);
+    if (stack.isEmpty() && state.ledger().operations().partialSharedFiles().isPresent()) {
+      throw ApiException.conflict(
+          "only a part of the shared files is restored", "repeat the restore");
+    }
     BackupCoverage.Covered covered = covered(isRunning());
     // A stack that is stopped must not be started during the copy, and may still be stopping.
     boolean stops =
@@ -279,16 +289,29 @@ final class BackupJobList {
       revisions.put(
           name, data.repository().revisions(name).stream().map(StackRevision::number).toList());
     }
-    BackupRecords.Results results = BackupRecords.of(context).results();
-    // A stack whose backup always fails must not let the repository grow forever.
-    boolean keepsData =
-        BackupRecords.targets(state.stacks()).stream()
-            .anyMatch(
-                target ->
-                    results.backup(target).failure().filter(it -> it.attempts() <= 3).isPresent());
+    boolean keepsData = BackupRecords.targets(state.stacks()).stream().anyMatch(this::mayContinue);
     var job = new BackupJob.Forget(spec.keep(), spec.timeZone(), revisions, keepsData);
     add(job, Optional.empty(), repository.node(), true);
     return progress(false, List.of());
+  }
+
+  /**
+   * Returns whether the next backup can use what an unfinished one has sent. A stack whose backup
+   * always fails must not let the repository grow forever.
+   */
+  private boolean mayContinue(Optional<StackName> target) {
+    BackupStatus.Result last = BackupRecords.of(context).results().backup(target);
+    int attempts = last.success().isEmpty() ? FIRST_BACKUP_ATTEMPTS : BACKUP_ATTEMPTS;
+    var task =
+        new OperationTask.Backup(
+            new BackupAction.BackUp(target, BackupAction.Reason.MANUAL, Optional.empty()));
+    return last.failure().filter(it -> it.attempts() <= attempts).isPresent()
+        || state
+            .ledger()
+            .operations()
+            .latestLike(task)
+            .filter(it -> it.state() == Operation.State.CANCELED)
+            .isPresent();
   }
 
   BackupProgress restoreFile(BackupManifest manifest, BackupId backup, String path) {
@@ -383,6 +406,7 @@ final class BackupJobList {
         BackupPart target = target(saved.part(), imported.map(StackImport::revision));
         if (imported.filter(it -> isLeftAlone(target, it.revision())).isPresent()) {
           untouched.add(target.mount());
+          notes.add(target.mount() + " is read-only, and was left as it is");
           continue;
         }
         stack.ifPresent(name -> check(name, saved, target.location().orElseThrow(), volumes));
@@ -413,7 +437,7 @@ final class BackupJobList {
             .filter(mount -> data.location(mount).equals(target.location()))
             .allMatch(mount -> mount.isReadOnly(file))
         && state.partialData(name).filter(it -> it.mounts().contains(target.mount())).isEmpty()
-        && !new BindSourceUploads(context).isAbsent(shared.path());
+        && new BindSourceUploads(context).exists(shared);
   }
 
   private void check(

@@ -21,6 +21,7 @@ import org.personalcontainers.core.api.BackupMessages;
 import org.personalcontainers.core.api.BackupStatus;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.api.RevisionList;
 import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.backup.BackupManifest;
@@ -131,6 +132,9 @@ public record BackupService(ApiContext context) {
                 .recoveryKey()
                 .or(() -> old.flatMap(RepositoryAccess::key).map(BackupKey::value))
                 .orElseGet(BackupService::newPassword));
+    if (given.recoveryKey().isPresent() && check(access) == RepositoryQuery.State.READY) {
+      checkKey(access, old.flatMap(RepositoryAccess::key));
+    }
     if (request.isDryRun()) {
       check(access);
       return new BackupMessages.Credentials(
@@ -160,6 +164,26 @@ public record BackupService(ApiContext context) {
         EventSubject.CLUSTER,
         "set the backup repository to " + access.repository());
     return credentials(access);
+  }
+
+  /** With a wrong key, no backup is listed, and the new sheet could not restore them. */
+  private void checkKey(RepositoryAccess access, Optional<BackupKey> stored) {
+    RepositoryListing listing = RepositoryClient.of(context, access).list();
+    if (listing.unverified() == 0) {
+      return;
+    }
+    if (listing.backups().isEmpty()) {
+      throw ApiException.unprocessable(
+          "the recovery key fits no backup in the repository; nothing was changed",
+          "copy it from the repository's recovery sheet");
+    }
+    if (stored.isPresent()
+        && !stored.equals(access.key())
+        && !RepositoryClient.of(context, access.withKey(stored)).list().backups().isEmpty()) {
+      throw ApiException.conflict(
+          "this cluster's own backups in the repository have another recovery key; nothing was changed",
+          "restore the backups of the other cluster into a new one");
+    }
   }
 
   static RepositoryAccess access(
@@ -362,10 +386,12 @@ public record BackupService(ApiContext context) {
 
   public BackupList list(boolean allClusters) {
     RepositoryAccess access = RepositoryClient.access(context);
+    RepositoryListing listing = RepositoryClient.of(context, access).list();
     return new BackupList(
-        RepositoryClient.of(context, access).backups().stream()
+        listing.backups().stream()
             .filter(it -> allClusters || it.cluster().equals(access.host()))
-            .toList());
+            .toList(),
+        listing.unverified());
   }
 
   /** Starts an operation for each selected stack. */

@@ -10,6 +10,7 @@ import org.personalcontainers.core.api.UploadPiece;
 import org.personalcontainers.core.api.UploadResult;
 import org.personalcontainers.core.api.UploadResult.UploadState;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -52,6 +53,12 @@ public record BindSourceUploads(ApiContext context) {
     return send(path, Optional.empty()).state() == UploadState.EXISTS;
   }
 
+  /** Throws if no node can check it. */
+  public boolean exists(DataLocation.Shared data) {
+    return data.path().equals(data.mount())
+        || send(data.mount(), data.path(), Optional.empty()).state() == UploadState.EXISTS;
+  }
+
   public UploadResult upload(StackName stack, UploadPiece piece, RequestContext apiRequest)
       throws InterruptedException {
     HostPath path = LocalBindPlan.target(context.state().spec(), stack, piece.source());
@@ -69,8 +76,12 @@ public record BindSourceUploads(ApiContext context) {
     return result;
   }
 
-  /** Uses the deploying node, because a new service starts there if the volume is not shared. */
   private UploadResult send(HostPath path, Optional<UploadPiece> piece) {
+    return send(LocalBindPlan.volume(context.state().spec()).mount(), path, piece);
+  }
+
+  /** Uses the deploying node, because a new service starts there if the volume is not shared. */
+  private UploadResult send(HostPath volume, HostPath path, Optional<UploadPiece> piece) {
     PlanningInput input = context.lastPass().input();
     NodeSpec node =
         Planner.deployingNode(input)
@@ -78,7 +89,7 @@ public record BindSourceUploads(ApiContext context) {
             .orElseThrow(
                 () -> ApiException.unavailable("no swarm manager is reachable", "try again"));
     try {
-      HostPath volume = LocalBindPlan.volume(context.state().spec()).mount();
+
       return context
           .agents()
           .send(node, AgentEndpoints.UPLOAD.call(new AgentUploadRequest(volume, path, piece)));
