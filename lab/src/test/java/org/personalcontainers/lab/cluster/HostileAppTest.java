@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealLab;
@@ -39,6 +38,14 @@ class HostileAppTest {
   private static final String CLUSTER_SECRET = "only-managers-have-this";
   private static final String DATA = "/var/lib/docker/volumes/evil_data/_data";
   private static final String RESTIC = "restic -q --no-lock -r /mnt/backups -p /root/password ";
+
+  /** A volume can move only to GlusterFS. */
+  private static final String CLUSTER =
+      """
+      cluster: home
+      nodes: {pi1: {address: %s}}
+      storage: {driver: gluster, block_volumes: false, volumes: {docker: {replicas: 1}}}
+      """;
 
   private static final String APP =
       """
@@ -79,7 +86,9 @@ class HostileAppTest {
         echo %s > /root/private/secret
         """
             .formatted(NODE_SECRET));
-    CatalogueCluster.bootstrap(lab);
+    new LabBootstrapper(lab).writeJoinFiles();
+    node.shell("cat > /root/cluster.yml <<END\n" + CLUSTER.formatted(node.address()) + "END");
+    pcctl("cluster bootstrap --yes --file /root/cluster.yml");
     LabStack.loadImages(lab, DatabaseStack.SQLITE_IMAGE);
     node.shell("printf " + CLUSTER_SECRET + " | pcctl secret set private");
     deploy("wiki", "");
