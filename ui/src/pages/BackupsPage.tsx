@@ -333,7 +333,7 @@ function History({ version }: { version: string }) {
       {!!list.value?.unverified && (
         <Notice
           tone="warning"
-          title={`Not listed, because they are forged or have another recovery key: ${list.value.unverified}`}
+          title={`${list.value.unverified} of the repository's backups cannot be verified with this cluster's recovery key, and are not listed.`}
         />
       )}
       <Loaded query={list}>

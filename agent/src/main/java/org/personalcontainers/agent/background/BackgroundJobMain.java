@@ -34,8 +34,8 @@ import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Runs one background job and stores its result. */
 public final class BackgroundJobMain implements JobContext {
-  /** Each report makes the agent observe the node. */
-  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(3);
+  /** Each report makes the leader observe all nodes. */
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration ACTIVITY_INTERVAL = Duration.ofSeconds(20);
 

@@ -192,6 +192,9 @@ record DatabaseContainer(
     if (engine == DatabaseEngine.MARIADB) {
       // A row can be twice as large in the dump.
       run.add("--max-allowed-packet=1G");
+      // Its thousands of syncs take minutes on a block volume. A restore syncs once at its end, and
+      // starts again after an interruption. MySQL ignores the option.
+      run.add("--loose-debug-no-sync");
     }
     context.run(run.toArray(String[]::new));
     context.includeProcess(inspect("container", name).at("/State/Pid").asLong());

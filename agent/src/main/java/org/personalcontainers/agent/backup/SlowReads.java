@@ -2,10 +2,7 @@ package org.personalcontainers.agent.backup;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,10 +24,11 @@ final class SlowReads {
 
   private final Duration timeout;
   private final Semaphore running = new Semaphore(1, true);
-  private final Map<Object, CompletableFuture<Object>> reads = new ConcurrentHashMap<>();
+  private final Map<Object, Read> reads = new ConcurrentHashMap<>();
 
-  private final Set<CompletableFuture<Object>> slow =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private static final class Read extends CompletableFuture<Object> {
+    private volatile boolean isSlow;
+  }
 
   SlowReads(Duration timeout) {
     this.timeout = timeout;
@@ -47,24 +45,24 @@ final class SlowReads {
       throw new IOException("restic is busy with other requests");
     }
 
-    CompletableFuture<Object> result = reads.computeIfAbsent(key, _ -> start(key, lifetime, read));
+    Read result = reads.computeIfAbsent(key, _ -> start(key, lifetime, read));
     try {
       return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      slow.add(result);
+      result.isSlow = true;
       throw new AgentErrorException(ErrorCode.IN_PROGRESS, "the repository is still being read");
     } catch (ExecutionException e) {
       throw new IOException(
           e.getCause() instanceof IOException io ? IoErrorText.of(io) : e.getMessage(), e);
     } finally {
-      if (result.isDone() && (!slow.contains(result) || result.isCompletedExceptionally())) {
+      if (result.isDone() && (!result.isSlow || result.isCompletedExceptionally())) {
         reads.remove(key, result);
       }
     }
   }
 
-  private CompletableFuture<Object> start(Object key, Duration lifetime, Callable<?> read) {
-    CompletableFuture<Object> result = new CompletableFuture<>();
+  private Read start(Object key, Duration lifetime, Callable<?> read) {
+    Read result = new Read();
     Thread.startVirtualThread(
         () -> {
           running.acquireUninterruptibly();

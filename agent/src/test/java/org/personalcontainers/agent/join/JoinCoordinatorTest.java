@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,11 +71,12 @@ class JoinCoordinatorTest {
     Files.delete(TlsIdentity.file(directory));
     try (JoinCoordinator fresh = open("pi4")) {
       assertEquals(new MembershipState.Free(), fresh.membershipState());
-      assertTrue(messages.getLast().contains("pcctl node ls"), messages.toString());
+      assertTrue(messages.getFirst().contains("pcctl node ls"), messages.toString());
+      assertTrue(messages.getLast().contains("join.yml"), messages.toString());
     }
     try (JoinCoordinator again = open("pi4")) {
       assertEquals(new MembershipState.Free(), again.membershipState());
-      assertEquals(1, messages.size(), "logged only once");
+      assertEquals(1, Collections.frequency(messages, messages.getFirst()), "logged only once");
     }
   }
 

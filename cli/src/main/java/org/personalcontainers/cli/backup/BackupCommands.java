@@ -223,9 +223,9 @@ public final class BackupCommands {
     BackupList list = cli.send(ApiEndpoints.LIST_BACKUPS.with(ApiParameters.ALL_CLUSTERS, all));
     if (list.unverified() > 0) {
       cli.warn(
-          "not listed, because they are forged or have another recovery key: "
-              + list.unverified()
-              + "\nFor the backups of a lost cluster, give its key to pcctl backup init with --key-file.");
+          "%d of the repository's backups cannot be verified with this cluster's recovery key, and are not listed"
+                  .formatted(list.unverified())
+              + "\nIf they belong to a lost cluster, give its key to pcctl backup init with --key-file.");
     }
     List<BackupList.Item> backups =
         list.backups().stream()

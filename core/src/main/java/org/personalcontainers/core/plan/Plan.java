@@ -27,4 +27,12 @@ public record Plan(List<Step> steps, List<DeferredChange> waiting) {
   public boolean isConverged() {
     return steps.isEmpty() && waiting.stream().allMatch(DeferredChange::isFinal);
   }
+
+  /** Returns whether nothing is left to do but to let the running operations work. */
+  public boolean awaitsOnlyOperations() {
+    return steps.isEmpty()
+        && waiting.stream()
+            .allMatch(
+                it -> it.isFinal() || it.reason() instanceof DeferredChange.Reason.InProgress);
+  }
 }

@@ -1,7 +1,9 @@
 #!/bin/sh
-# As in the upstream image, the first start creates the root password, one database and its user.
+# As in the upstream image, the first start creates the root password, one database and its user,
+# and already uses the server's options.
 set -e
 [ "$1" = mariadbd ] || exec "$@"
+shift
 mkdir -p /var/lib/mysql /run/mysqld
 chown mysql /var/lib/mysql /run/mysqld
 if [ ! -d /var/lib/mysql/mysql ]; then
@@ -12,8 +14,8 @@ if [ ! -d /var/lib/mysql/mysql ]; then
     grant="$grant identified by '${MARIADB_PASSWORD:-$(cat "$MARIADB_PASSWORD_FILE")}';"
   fi
   mariadb-install-db --force --user=mysql --datadir=/var/lib/mysql --skip-test-db --skip-name-resolve \
-    --auth-root-authentication-method=normal --innodb-log-file-size=8M >/dev/null
-  mariadbd --user=mysql --datadir=/var/lib/mysql --innodb-log-file-size=8M --bootstrap <<END
+    --auth-root-authentication-method=normal --innodb-log-file-size=8M "$@" >/dev/null
+  mariadbd --user=mysql --datadir=/var/lib/mysql --innodb-log-file-size=8M "$@" --bootstrap <<END
 flush privileges;
 create user root@'%' identified by '$password';
 grant all on *.* to root@'%' with grant option;
@@ -22,4 +24,4 @@ create database if not exists ${MARIADB_DATABASE:-app};
 $grant
 END
 fi
-exec "$@" --user=mysql --datadir=/var/lib/mysql --innodb-log-file-size=8M --skip-name-resolve
+exec mariadbd "$@" --user=mysql --datadir=/var/lib/mysql --innodb-log-file-size=8M --skip-name-resolve

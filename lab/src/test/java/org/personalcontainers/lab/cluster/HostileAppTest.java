@@ -39,26 +39,6 @@ class HostileAppTest {
   private static final String DATA = "/var/lib/docker/volumes/evil_data/_data";
   private static final String RESTIC = "restic -q --no-lock -r /mnt/backups -p /root/password ";
 
-  /** A volume can move only to GlusterFS. */
-  private static final String CLUSTER =
-      """
-      cluster: home
-      nodes: {pi1: {address: %s}}
-      storage: {driver: gluster, block_volumes: false, volumes: {docker: {replicas: 1}}}
-      """;
-
-  private static final String APP =
-      """
-      services:
-        web:
-          image: %s
-          labels: {%s}
-          volumes: [data:/data]
-          entrypoint: [sh, -c, "trap exit TERM; sleep 99999 & wait"]
-      volumes:
-        data: {}
-      """;
-
   /**
    * Waits until a program has listed the directory and opened a large file in it, and then puts a
    * link in its place. The program is paused meanwhile, so that the attacker always wins the race.
@@ -87,7 +67,15 @@ class HostileAppTest {
         """
             .formatted(NODE_SECRET));
     new LabBootstrapper(lab).writeJoinFiles();
-    node.shell("cat > /root/cluster.yml <<END\n" + CLUSTER.formatted(node.address()) + "END");
+    // A volume can move only to GlusterFS.
+    String cluster =
+        """
+      cluster: home
+      nodes: {pi1: {address: %s}}
+      storage: {driver: gluster, block_volumes: false, volumes: {docker: {replicas: 1}}}
+      """
+            .formatted(node.address());
+    node.shell("cat > /root/cluster.yml <<END\n" + cluster + "END");
     pcctl("cluster bootstrap --yes --file /root/cluster.yml");
     LabStack.loadImages(lab, DatabaseStack.SQLITE_IMAGE);
     node.shell("printf " + CLUSTER_SECRET + " | pcctl secret set private");
@@ -102,7 +90,19 @@ class HostileAppTest {
 
   private void deploy(String stack, String labels) {
     new LabStack(lab, stack)
-        .deploy(APP.formatted(DatabaseStack.SQLITE_IMAGE, labels), "--no-backup");
+        .deploy(
+            """
+      services:
+        web:
+          image: %s
+          labels: {%s}
+          volumes: [data:/data]
+          entrypoint: [sh, -c, "trap exit TERM; sleep 99999 & wait"]
+      volumes:
+        data: {}
+      """
+                .formatted(DatabaseStack.SQLITE_IMAGE, labels),
+            "--no-backup");
   }
 
   @BeforeEach
@@ -197,7 +197,8 @@ class HostileAppTest {
         cd /data; mkfifo fifo.db; mknod zero.db c 1 5; ln -s /root/private/secret link.db
         ln -s /root/private private; sqlite3 a.db 'create table t(x)'
         """);
-    String types = "cd %s; stat -c %%F fifo.db zero.db link.db private | paste -sd,";
+    String types =
+        "cd %s; stat -c %%F fifo.db zero.db link.db private | paste -sd,".formatted(DATA);
     String expected = "fifo,character special file,symbolic link,symbolic link";
 
     pcctl("backup run evil");
@@ -205,7 +206,7 @@ class HostileAppTest {
     attack("rm /data/*");
     pcctl("backup restore evil --yes --no-backup");
 
-    assertEquals(expected, node.shell(types.formatted(DATA)));
+    assertEquals(expected, node.shell(types));
     assertFalse(attempt("backup download evil web:/data/link.db").out().contains(NODE_SECRET));
     assertFalse(attempt("backup download evil web:/data/private/secret").ok());
   }
@@ -294,9 +295,10 @@ class HostileAppTest {
           %1$s dump $id /
         done > /root/manifests
         test -s /root/manifests; grep -acE 'PRIVATE KEY|"documents"|%2$s' /root/manifests || true
-        """;
+        """
+            .formatted(RESTIC, CLUSTER_SECRET);
 
-    assertEquals("0", node.shell(search.formatted(RESTIC, CLUSTER_SECRET)));
+    assertEquals("0", node.shell(search));
   }
 
   @Test
@@ -312,8 +314,9 @@ class HostileAppTest {
         restic backup --host $host --tag personal-containers,parts=x /etc/hostname
         restic backup --host $host --tag "$tags" .
         restic backup --host $host --tag "$(echo "$tags" | sed 's/run=......../run=0badf00d/; s/parts=[0-9]*/parts=0/')" .
-        """;
-    node.shell(forge.formatted(RESTIC.replace("--no-lock ", "")));
+        """
+            .formatted(RESTIC.replace("--no-lock ", ""));
+    node.shell(forge);
 
     assertEquals(before, history());
     assertEquals("text", pcctl("backup download wiki web:/data/page"));

@@ -354,7 +354,10 @@ final class LeaderLoop {
       dependencies.listener().onInvalidPlan(pass, violations);
       backoff.skip(findInvalidSteps(pass, violations));
     }
-    if (pass.plan().steps().isEmpty()) {
+    if (pass.awaitsJob()) {
+      // Each pass observes all nodes, which would take the CPU from the job.
+      sleep(backoff.maxInterval(dependencies.timing()));
+    } else if (pass.plan().steps().isEmpty()) {
       sleep(
           pass.plan().isConverged()
               ? dependencies.timing().idleInterval()

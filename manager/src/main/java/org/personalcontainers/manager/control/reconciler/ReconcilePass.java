@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.control.reconciler;
 
+import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.step.StorageStep;
@@ -11,6 +12,14 @@ import org.personalcontainers.core.step.StorageStep;
  */
 public record ReconcilePass(
     long term, ClusterState state, PlanningInput input, Plan plan, long at) {
+  /** Returns whether the plan waits for a job, whose agent reports each change at once. */
+  boolean awaitsJob() {
+    return plan.awaitsOnlyOperations()
+        && input.statuses().values().stream()
+            .flatMap(node -> node.jobs().stream())
+            .anyMatch(job -> job.status() instanceof JobStatus.Running);
+  }
+
   /** Returns the number of files that the planned heal steps cover. */
   int pendingHeals() {
     return plan.steps().stream()
