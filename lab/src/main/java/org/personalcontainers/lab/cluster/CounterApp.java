@@ -15,16 +15,17 @@ import org.personalcontainers.lab.real.RealNode;
 
 /** The app in counter.yml, with each kind of database. Its stack has the name of the constant. */
 enum CounterApp {
-  POSTGRES(
-      DatabaseStack.POSTGRES_IMAGE,
-      "psql -qAt -F ' ' -h db -U postgres -d app -c",
-      "/var/lib/postgresql/data",
-      "POSTGRES_PASSWORD_FILE: /run/secrets/counter-password, POSTGRES_DB: app"),
+  /** Starts first: its installation syncs for minutes, and longer beside other writers. */
   MARIADB(
       "mariadb:11.8",
       "mariadb --skip-ssl -NB -h db -u root app -e",
       "/var/lib/mysql",
       "MARIADB_ROOT_PASSWORD_FILE: /run/secrets/counter-password, MARIADB_DATABASE: app"),
+  POSTGRES(
+      DatabaseStack.POSTGRES_IMAGE,
+      "psql -qAt -F ' ' -h db -U postgres -d app -c",
+      "/var/lib/postgresql/data",
+      "POSTGRES_PASSWORD_FILE: /run/secrets/counter-password, POSTGRES_DB: app"),
   SQLITE(
       DatabaseStack.SQLITE_IMAGE,
       "sqlite3 -separator ' ' -cmd '.timeout 9000' -cmd '.output /dev/null' -cmd 'pragma journal_mode=wal' -cmd .output /data/db",
