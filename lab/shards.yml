@@ -137,6 +137,8 @@ block-volumes-memory:
 
 backups:
   - BackupsOnNodesTest
+
+interrupted-backup:
   - InterruptedBackupTest
 
 restores:
@@ -155,6 +157,7 @@ reboots:
 
 upgrades:
   - RollingUpgradeTest
+
 own-code:
   - OwnCodeOnNodesTest
 

@@ -36,6 +36,7 @@ jobs:
           - block-volumes-vm
           - block-volumes-memory
           - backups
+          - interrupted-backup
           - restores
           - hostile-app
           - floating-address
