@@ -94,6 +94,11 @@ final class TlsConnectionFactory extends AbstractConnectionFactory {
     SSLEngine engine = tls.forOneConnection().createSSLEngine();
     engine.setUseClientMode(false);
     engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+    // The daemons run without the optimizing compiler, and so without the CPU's AES instructions.
+    engine.setEnabledCipherSuites(
+        new String[] {
+          "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256"
+        });
     engine.setWantClientAuth(true);
     SslConnection secured =
         new SslConnection(
