@@ -209,6 +209,7 @@ test("reports a failed update, and restarts, stops, starts and removes a stack",
   await button(page, "Start").click();
   await deploy(page, "Start", "trial");
   await press(page, "Close");
+  await button(page, "More").click();
   await button(page, "Remove").click();
   await press(page, "Remove");
   await expect(page.getByText("The cluster has no stack with this name")).toBeVisible(SLOW);

@@ -3,13 +3,14 @@ import {
   CircleCheck,
   Check,
   Copy,
+  Ellipsis,
   ExternalLink,
   Info,
   TriangleAlert,
   type LucideIcon,
 } from "lucide-preact";
 import type { ButtonHTMLAttributes, ComponentChildren as Children } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { ApiFailure } from "../api/client";
 import { now, status } from "../api/live";
 import type { Query } from "../api/useQuery";
@@ -54,6 +55,32 @@ export function Button({ icon: Icon, variant, children, ...props }: ButtonProps)
       {Icon && <Icon size={15} />}
       {children}
     </button>
+  );
+}
+
+const MENU_WIDTH = 220;
+
+/** A button that shows the less common actions. The browser closes it on Escape or a click outside. */
+export function Menu({ name, children }: { name: string; children: Children }) {
+  const id = useId();
+  const list = useRef<HTMLDivElement>(null);
+  function place({ currentTarget }: { currentTarget: HTMLElement }) {
+    const { bottom, right } = currentTarget.getBoundingClientRect();
+    Object.assign(list.current!.style, {
+      top: `${bottom + scrollY + 4}px`,
+      left: `${Math.max(8, right - MENU_WIDTH)}px`,
+      width: `${MENU_WIDTH}px`,
+    });
+  }
+  return (
+    <>
+      <Button icon={Ellipsis} popovertarget={id} onClick={place}>
+        {name}
+      </Button>
+      <div ref={list} id={id} class="menu" popover="auto" onClick={() => list.current!.hidePopover()}>
+        {children}
+      </div>
+    </>
   );
 }
 

@@ -352,15 +352,6 @@ export function StoragePage() {
   return (
     <Page title="Storage">
       <PendingDecisions />
-      <Loaded query={volumes}>
-        {(value) =>
-          value.volumes.length ? (
-            value.volumes.map((item) => <Volume key={item.volume.name} item={item} />)
-          ) : (
-            <Empty icon={Database} title="cluster.yml defines no volume" />
-          )
-        }
-      </Loaded>
       <Card
         title="Named volumes"
         actions={
@@ -437,6 +428,15 @@ export function StoragePage() {
           )}
         </Loaded>
       </Card>
+      <Loaded query={volumes}>
+        {(value) =>
+          value.volumes.length ? (
+            value.volumes.map((item) => <Volume key={item.volume.name} item={item} />)
+          ) : (
+            <Empty icon={Database} title="cluster.yml defines no volume" />
+          )
+        }
+      </Loaded>
     </Page>
   );
 }

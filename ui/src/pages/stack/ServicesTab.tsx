@@ -7,7 +7,7 @@ import { Card, Empty, Loaded, NodeLink, Notice, State, Table, Time } from "../..
 import { Findings, findingsAbout, imageUpdatesOf, withFindings } from "../../components/cluster";
 import { stackChange } from "../../components/plans";
 import { serviceMetrics, UsageCharts } from "../../components/usage";
-import { pcctl, printable, sentence, withoutDigest } from "../../format";
+import { pcctl, plural, printable, sentence, withoutDigest } from "../../format";
 import type { StackProps } from "./StackPage";
 
 type Task = Schemas["StackTasks.Task"];
@@ -74,7 +74,8 @@ function Problems({ stack }: StackProps) {
 const isExplained = (stack: string, service: string) =>
   findingsAbout("service", `${stack}_${service}`).length > 0;
 
-function TasksByNode({ stack, tasks }: { stack: string; tasks: Task[] }) {
+function TasksByNode({ stack: { name: stack, state }, tasks }: StackProps & { tasks: Task[] }) {
+  const isHealthy = state === "running" || state === "completed";
   const current = tasks.filter(({ desiredState }) => desiredState === "running" || desiredState === "ready");
   const failed = tasks.filter((task) => task.error && !current.includes(task)).slice(0, 5);
   const nodes = [...new Set(current.map(({ node }) => node))].sort();
@@ -97,16 +98,21 @@ function TasksByNode({ stack, tasks }: { stack: string; tasks: Task[] }) {
           </div>
         ))}
       </div>
-      <Table
-        rows={failed}
-        columns={{
-          "Failed task": taskName,
-          Node: ({ node }) => <NodeLink name={node} />,
-          Error: ({ error }) => printable(error!),
-          // Swarm does not record when it lost the node of a task.
-          Time: ({ state, updatedAt }) => (state === "unknown" ? "–" : <Time value={updatedAt} />),
-        }}
-      />
+      {failed.length > 0 && (
+        <details open={!isHealthy}>
+          <summary>{plural(failed.length, "failed task")}</summary>
+          <Table
+            rows={failed}
+            columns={{
+              "Failed task": taskName,
+              Node: ({ node }) => <NodeLink name={node} />,
+              Error: ({ error }) => printable(error!),
+              // Swarm does not record when it lost the node of a task.
+              Time: ({ state, updatedAt }) => (state === "unknown" ? "–" : <Time value={updatedAt} />),
+            }}
+          />
+        </details>
+      )}
     </>
   );
 }
@@ -202,7 +208,7 @@ export function ServicesTab({ stack }: StackProps) {
         />
       </Card>
       <Card title="Tasks by node">
-        <Loaded query={tasks}>{(value) => <TasksByNode stack={stack.name} tasks={value.tasks} />}</Loaded>
+        <Loaded query={tasks}>{(value) => <TasksByNode stack={stack} tasks={value.tasks} />}</Loaded>
       </Card>
       {stack.services.length > 0 && <Usage stack={stack} />}
       {hasRole("deployer") && stack.source && <Notes stack={stack} />}

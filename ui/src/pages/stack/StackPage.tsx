@@ -4,7 +4,7 @@ import { api, data, hasRole, type Schemas } from "../../api/client";
 import { stacks } from "../../api/live";
 import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
-import { AppLinks, Empty, Page, State, Tabs, Tag } from "../../components/basics";
+import { AppLinks, Empty, Menu, Page, State, Tabs, Tag } from "../../components/basics";
 import { isApp, withFindings } from "../../components/cluster";
 import { Passwords, stackChange } from "../../components/plans";
 import { Deletion, needsApproval } from "../../components/volumes";
@@ -122,7 +122,7 @@ const changeOwner = (stack: string, initial?: string): Action => ({
 
 function StackActions({ stack, owner }: StackProps & { owner?: string }) {
   const actions = actionsOf(stack.name);
-  if (stack.state === "unmanaged" || stack.state === "removing") return null;
+  if (stack.state === "unmanaged" || stack.state === "removing" || !hasRole("deployer")) return null;
   return (
     <>
       {stack.state === "stopped" ? (
@@ -139,20 +139,22 @@ function StackActions({ stack, owner }: StackProps & { owner?: string }) {
           </ActionButton>
         </>
       )}
-      {!isApp(stack) && (
-        <ActionButton needs="admin" icon={KeyRound} action={() => actions.passwords}>
-          Passwords
+      <Menu name="More">
+        {!isApp(stack) && (
+          <ActionButton needs="admin" icon={KeyRound} action={() => actions.passwords}>
+            Passwords
+          </ActionButton>
+        )}
+        <ActionButton needs="admin" icon={User} action={() => changeOwner(stack.name, owner)}>
+          Owner
         </ActionButton>
-      )}
-      <ActionButton needs="admin" icon={User} action={() => changeOwner(stack.name, owner)}>
-        Owner
-      </ActionButton>
-      <ActionButton needs="deployer" icon={Trash2} action={() => actions.remove}>
-        Remove
-      </ActionButton>
-      <ActionButton needs="admin" icon={Trash2} action={() => actions.removeWithVolumes}>
-        Remove with volumes
-      </ActionButton>
+        <ActionButton needs="deployer" icon={Trash2} action={() => actions.remove}>
+          Remove
+        </ActionButton>
+        <ActionButton needs="admin" icon={Trash2} action={() => actions.removeWithVolumes}>
+          Remove with volumes
+        </ActionButton>
+      </Menu>
     </>
   );
 }
