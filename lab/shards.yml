@@ -158,6 +158,9 @@ reboots:
 upgrades:
   - RollingUpgradeTest
 
+files:
+  - StackCopyOnNodesTest
+
 own-code:
   - OwnCodeOnNodesTest
 

@@ -42,6 +42,7 @@ jobs:
           - floating-address
           - reboots
           - upgrades
+          - files
           - own-code
           - drills-restarts
           - drills-managers

@@ -11,6 +11,7 @@ export type Field = {
   initial?: string;
   required?: boolean;
   placeholder?: string;
+  rows?: number;
   hint?: string;
   autocomplete?: string;
 };
@@ -46,7 +47,7 @@ function Input({
           ))}
         </select>
       ) : type === "textarea" ? (
-        <textarea {...text} rows={3} />
+        <textarea {...text} rows={field.rows ?? 3} />
       ) : type === "checkbox" ? (
         <input
           {...common}

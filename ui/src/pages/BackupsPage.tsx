@@ -20,6 +20,7 @@ import {
 import { BACKUP_KINDS, Findings, Operation, PendingDecisions } from "../components/cluster";
 import type { Values } from "../components/fields";
 import { bytes, duration, keyValues, pcctl, printable, sentence } from "../format";
+import { save } from "../save";
 
 type Backup = Schemas["BackupList.Item"];
 
@@ -31,15 +32,6 @@ const REASONS = {
 };
 
 const nameOf = (stack?: string) => stack ?? "Cluster and shared files";
-
-function save(content: Blob, name: string) {
-  const link = Object.assign(document.createElement("a"), {
-    href: URL.createObjectURL(content),
-    download: name,
-  });
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-}
 
 function RecoverySheet({ credentials }: { credentials: Schemas["BackupMessages.Credentials"] }) {
   const { repository, password = "", recoveryKey = "", environment } = credentials;

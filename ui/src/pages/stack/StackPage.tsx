@@ -10,6 +10,7 @@ import { Passwords, stackChange } from "../../components/plans";
 import { Deletion, needsApproval } from "../../components/volumes";
 import { pcctl } from "../../format";
 import { ComposeTab } from "./ComposeTab";
+import { FilesTab } from "./FilesTab";
 import { HistoryTab } from "./HistoryTab";
 import { JobsTab } from "./JobsTab";
 import { LogsTab } from "./LogsTab";
@@ -26,12 +27,14 @@ const TABS = [
   { id: "jobs", name: "Jobs", Content: JobsTab, role: "viewer" },
   { id: "logs", name: "Logs", Content: LogsTab, role: "deployer" },
   { id: "terminal", name: "Terminal", Content: TerminalTab, role: "deployer" },
+  { id: "files", name: "Files", Content: FilesTab, role: "deployer" },
   { id: "compose", name: "Compose file", Content: ComposeTab, role: "deployer" },
   { id: "history", name: "History", Content: HistoryTab, role: "viewer" },
 ] as const;
 
 function applies(tab: string, stack: StackProps["stack"]) {
   if (tab === "settings") return isApp(stack) || stack.source?.file === stack.name;
+  if (tab === "files") return !!stack.source;
   return tab !== "jobs" || stack.services.some(({ state }) => state === "scheduled");
 }
 

@@ -24,6 +24,7 @@ import org.personalcontainers.agent.doctor.SupportFilesEndpoint;
 import org.personalcontainers.agent.exec.ExecEndpoint;
 import org.personalcontainers.agent.executor.JoinTokenSource;
 import org.personalcontainers.agent.executor.StepExecutor;
+import org.personalcontainers.agent.files.MountedFileEndpoints;
 import org.personalcontainers.agent.health.MachineProbe;
 import org.personalcontainers.agent.health.ManagerHealthProbe;
 import org.personalcontainers.agent.health.NetworkDiagnostics;
@@ -416,6 +417,7 @@ public final class Agent implements AutoCloseable {
             fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> manager.stop())))
         .add(Permission.EXECUTE, brickRoutes(runner))
         .add(Permission.EXECUTE, new RepositoryEndpoints().routes())
+        .add(Permission.EXECUTE, new MountedFileEndpoints(runner, socket).routes())
         .add(
             Permission.EXECUTE,
             new ImageLoader(uploads, socket, paths.root(), docker::rememberPlatform).routes())

@@ -349,7 +349,7 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
   private String restorePath(BackupJob.RestorePath job) throws IOException {
     DataLocation location = job.target().location().orElseThrow();
     Path base = data.directory(location);
-    Path target = DataJobs.withoutLinks(base, Path.of(base + job.path()));
+    Path target = DataDirectories.withoutLinks(base, Path.of(base + job.path()));
     Path writable =
         DataJobs.nearestExisting(
             job.path().isEmpty() ? Objects.requireNonNull(base.getParent()) : base);

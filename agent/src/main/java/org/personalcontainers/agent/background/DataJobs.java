@@ -26,8 +26,11 @@ import org.personalcontainers.core.spec.HostPath;
 
 /** The jobs that measure, copy and delete the data of stacks. */
 final class DataJobs {
-  /** The prefix of the directory into which a path is restored, beside its target. */
-  static final String RESTORING = ".personal-containers-restore-";
+  /**
+   * The prefix of the directory into which a path is restored, beside its target. No deployer can
+   * mount a name with a tilde, and so swap a mounted file for a link.
+   */
+  static final String RESTORING = ".personal-containers-restore~";
 
   /** Longer than the grace period of nearly all services. */
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(6);
@@ -36,8 +39,11 @@ final class DataJobs {
   private final DockerApiClient docker =
       new DockerApiClient(Path.of("/run/docker.sock"), Duration.ofMinutes(1));
 
+  private final DataDirectories directories;
+
   DataJobs(JobContext context) {
     this.context = context;
+    this.directories = new DataDirectories(context.runner(), docker, STOP_TIMEOUT);
   }
 
   String measure(DataLocation location) throws IOException {
@@ -192,7 +198,7 @@ final class DataJobs {
     requireUnused(List.of(location));
     switch (location) {
       case DataLocation.Block(var name) -> {
-        requireMounted(BlockVolumeName.STORE_MOUNT);
+        directories.requireMounted(BlockVolumeName.STORE_MOUNT);
         // The other files remain from an interrupted creation.
         context.run("sh", "-c", "rm -f -- \"$1\".new-* \"$1\"", "sh", name.image().value());
         context.run("sync", BlockVolumeName.STORE_MOUNT.value());
@@ -223,56 +229,12 @@ final class DataJobs {
     context.run("sync", "--file-system", nearestExisting(directory).toString());
   }
 
-  /** Throws unless the file system that holds the directory is mounted. It can be missing. */
   Path directory(DataLocation location) throws IOException {
-    return switch (location) {
-      case DataLocation.Block(var name) -> {
-        requireMounted(name.mountPoint());
-        yield realPath(name.mountPoint(), name.dataDirectory());
-      }
-      case DataLocation.Local(String name, _) -> {
-        if (docker.get("/volumes/" + name) instanceof DockerApiResponse.Ok(JsonNode volume)
-            && !(volume.path("Driver").asText().equals("local")
-                && volume.path("Options").isEmpty())) {
-          throw new IOException("Docker volume " + name + " has a driver or options");
-        }
-        yield Path.of(body(docker.get("/info")).path("DockerRootDir").asText(), "volumes")
-            .toRealPath()
-            .resolve(name, "_data");
-      }
-      case DataLocation.Shared(var mount, var path) -> {
-        requireMounted(mount);
-        yield realPath(mount, path);
-      }
-    };
-  }
-
-  /** Resolves only the links that lead to the mount point, which an administrator has made. */
-  private static Path realPath(HostPath mount, HostPath path) throws IOException {
-    Path root = Path.of(mount.value()).toRealPath();
-    return withoutLinks(
-        root, root.resolve(Path.of(mount.value()).relativize(Path.of(path.value()))));
-  }
-
-  /** A container can create a link to any directory of the node. */
-  static Path withoutLinks(Path root, Path path) throws IOException {
-    for (Path part = path; part != null && !part.equals(root); part = part.getParent()) {
-      if (Files.isSymbolicLink(part)) {
-        throw new IOException(part + " is a symbolic link");
-      }
-    }
-    return path;
-  }
-
-  private void requireMounted(HostPath point) throws IOException {
-    if (!isMounted(point)) {
-      throw new IOException(point + " is not mounted");
-    }
+    return directories.of(location);
   }
 
   boolean isMounted(HostPath point) {
-    List<String> test = List.of("mountpoint", "--quiet", point.value());
-    return context.runner().run(STOP_TIMEOUT, test) instanceof Exited(int code, _, _) && code == 0;
+    return directories.isMounted(point);
   }
 
   private static void requireDirectory(Path path) throws IOException {
@@ -304,7 +266,7 @@ final class DataJobs {
     return parent == null || Files.exists(path) ? path : nearestExisting(parent);
   }
 
-  private static JsonNode body(DockerApiResponse response) throws IOException {
+  static JsonNode body(DockerApiResponse response) throws IOException {
     if (response instanceof DockerApiResponse.Ok(JsonNode body)) {
       return body;
     }

@@ -15,7 +15,7 @@ import org.personalcontainers.agent.backup.Restic;
  *
  * @param mounts pairs of a mount option and a path
  */
-record Sandbox(List<String> mounts) {
+public record Sandbox(List<String> mounts) {
   /**
    * The shell enters a directory before it checks its path, so that no link can be swapped in
    * afterwards. The old root is unmounted, because it would keep detached volumes in use.
@@ -47,11 +47,11 @@ record Sandbox(List<String> mounts) {
       new Sandbox(List.of("ro", "/usr", "rw", "/dev/null", "rw", "/dev/urandom"));
 
   /** Returns a sandbox that can read a directory of a container. Its path must have no links. */
-  static Sandbox reading(Path data) throws IOException {
+  public static Sandbox reading(Path data) throws IOException {
     return EMPTY.withData("ro", data);
   }
 
-  static Sandbox writing(Path data) throws IOException {
+  public static Sandbox writing(Path data) throws IOException {
     return EMPTY.andWriting(data);
   }
 
@@ -98,7 +98,7 @@ record Sandbox(List<String> mounts) {
   }
 
   /** An automount appears only in a namespace that follows the node's. */
-  String[] command(String... program) {
+  public String[] command(String... program) {
     return Stream.of(
             Stream.of("unshare", "--mount", "--propagation=slave", "sh", "-ec", SCRIPT, "sh"),
             mounts.stream(),

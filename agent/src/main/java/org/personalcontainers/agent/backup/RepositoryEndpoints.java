@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.personalcontainers.core.api.BackupFiles;
+import org.personalcontainers.core.api.FileListing;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.backup.RepositoryAccess;
@@ -73,7 +73,7 @@ public final class RepositoryEndpoints {
                           restic.snapshots(), query.access().requireKey(), Instant.now()))),
       AgentRoute.of(
           AgentEndpoints.LIST_SNAPSHOT_FILES,
-          (_, query) -> readSlowly(query, BackupFiles.class, restic -> list(restic, query))),
+          (_, query) -> readSlowly(query, FileListing.class, restic -> list(restic, query))),
       new AgentRoute(
           AgentEndpoints.READ_SNAPSHOT_FILE,
           request -> read(request.body(AgentEndpoints.READ_SNAPSHOT_FILE)))
@@ -118,34 +118,34 @@ public final class RepositoryEndpoints {
         : run(query, Restic::check);
   }
 
-  private static BackupFiles list(Restic restic, RepositoryQuery query) throws IOException {
-    List<BackupFiles.Entry> entries = new ArrayList<>();
+  private static FileListing list(Restic restic, RepositoryQuery query) throws IOException {
+    List<FileListing.Entry> entries = new ArrayList<>();
     restic.json(
         Path.of("/"),
         List.of("ls", "--no-lock", query.snapshot(), query.path()),
         node -> {
           boolean isSelf = node.path("path").asText().equals(query.path());
-          BackupFiles.Type type =
+          FileListing.Type type =
               switch (node.path("type").asText()) {
-                case "file" -> BackupFiles.Type.FILE;
-                case "dir" -> BackupFiles.Type.DIRECTORY;
-                default -> BackupFiles.Type.OTHER;
+                case "file" -> FileListing.Type.FILE;
+                case "dir" -> FileListing.Type.DIRECTORY;
+                default -> FileListing.Type.OTHER;
               };
           if (node.has("mtime")
-              && !(isSelf && type == BackupFiles.Type.DIRECTORY)
-              && entries.size() <= BackupFiles.MAX_ENTRIES) {
+              && !(isSelf && type == FileListing.Type.DIRECTORY)
+              && entries.size() <= FileListing.MAX_ENTRIES) {
             entries.add(
-                new BackupFiles.Entry(
+                new FileListing.Entry(
                     isSelf ? "" : "/" + node.path("name").asText(),
                     type,
                     Optional.of(node.path("size").asLong())
-                        .filter(_ -> type == BackupFiles.Type.FILE),
+                        .filter(_ -> type == FileListing.Type.FILE),
                     Optional.of(OffsetDateTime.parse(node.path("mtime").asText()).toInstant())));
           }
         });
-    return new BackupFiles(
-        entries.stream().limit(BackupFiles.MAX_ENTRIES).toList(),
-        entries.size() > BackupFiles.MAX_ENTRIES);
+    return new FileListing(
+        entries.stream().limit(FileListing.MAX_ENTRIES).toList(),
+        entries.size() > FileListing.MAX_ENTRIES);
   }
 
   /** If restic fails, the response breaks off, so that no client takes it for the whole file. */

@@ -116,7 +116,9 @@ final class FileTreeCopyTest implements JobContext {
   void refusesPathThroughSymbolicLink() throws IOException {
     Path root = directory.resolve("from");
 
-    assertEquals(root.resolve("sub/new"), DataJobs.withoutLinks(root, root.resolve("sub/new")));
-    assertThrows(IOException.class, () -> DataJobs.withoutLinks(root, root.resolve("soft/new")));
+    assertEquals(
+        root.resolve("sub/new"), DataDirectories.withoutLinks(root, root.resolve("sub/new")));
+    assertThrows(
+        IOException.class, () -> DataDirectories.withoutLinks(root, root.resolve("soft/new")));
   }
 }

@@ -18,11 +18,11 @@ import org.personalcontainers.cli.output.BackupTables;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BackupFiles;
 import org.personalcontainers.core.api.BackupList;
 import org.personalcontainers.core.api.BackupMessages;
 import org.personalcontainers.core.api.BackupStatus;
 import org.personalcontainers.core.api.ByteSizes;
+import org.personalcontainers.core.api.FileListing;
 import org.personalcontainers.core.api.OperationList;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.operation.BackupAction;
@@ -247,7 +247,7 @@ public final class BackupCommands {
   }
 
   private static ExitCode files(Invocation cli) {
-    BackupFiles files =
+    FileListing files =
         cli.send(
             ApiEndpoints.LIST_BACKUP_FILES
                 .with(ApiParameters.BACKUP, backup(cli))
@@ -258,14 +258,14 @@ public final class BackupCommands {
         .forEach(
             entry ->
                 rows.add(
-                    entry.path() + (entry.type() == BackupFiles.Type.DIRECTORY ? "/" : ""),
+                    entry.path() + (entry.type() == FileListing.Type.DIRECTORY ? "/" : ""),
                     entry.bytes().map(ByteSizes::format).orElse("-"),
                     entry.modified().map(BackupTables::time).orElse("-")));
     cli.print(files, rows.build());
     if (files.truncated()) {
       cli.warn(
           "the directory has more than "
-              + BackupFiles.MAX_ENTRIES
+              + FileListing.MAX_ENTRIES
               + " entries; to list all, use restic");
     }
     return ExitCode.SUCCESS;

@@ -46,6 +46,9 @@ public final class ApiClient implements AutoCloseable {
   /** Several keep-alive intervals of the manager. */
   private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(15);
 
+  /** How long a download may receive nothing. */
+  private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(5);
+
   private static final int MAX_ERROR_BYTES = 64 * 1024;
 
   /** Covers an election with a split vote, and the new leader's first observations. */
@@ -208,7 +211,11 @@ public final class ApiClient implements AutoCloseable {
         }
         throw toException(error);
       }
-      response.body().transferTo(out);
+      byte[] buffer = new byte[64 * 1024];
+      for (int count;
+          (count = response.parse(DOWNLOAD_TIMEOUT, body -> body.read(buffer))) >= 0; ) {
+        out.write(buffer, 0, count);
+      }
       return true;
     } catch (IOException e) {
       throw CliException.failed("the download is incomplete: " + e.getMessage());

@@ -8,6 +8,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.exec.ExecCommand;
+import org.personalcontainers.cli.files.CopyCommand;
 import org.personalcontainers.cli.operation.DataDeletionFlow;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.user.UserOptions;
@@ -52,6 +53,7 @@ public final class StackCommands {
             "exec",
             "Run a command in a container of a stack, on any node",
             ExecCommand.forStacks()::command)
+        .add("cp", "Copy files to or from the volumes of a stack", CopyCommand::command)
         .add(
             "jobs",
             "List the scheduled jobs of a stack and their runs",

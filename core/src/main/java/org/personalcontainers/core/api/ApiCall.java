@@ -40,9 +40,14 @@ public record ApiCall<Q, R>(
     return new ApiCall<>(endpoint, path, query, Optional.of(value));
   }
 
-  /** Returns the body as JSON, or no bytes if there is none. */
+  /** Returns the body as JSON, unless it consists of bytes or is missing. */
   public byte[] encodeBody() {
-    return body.map(value -> JsonCodec.of(endpoint.requestType()).write(value)).orElse(new byte[0]);
+    return body.map(
+            value ->
+                value instanceof byte[] raw
+                    ? raw
+                    : JsonCodec.of(endpoint.requestType()).write(value))
+        .orElse(new byte[0]);
   }
 
   /** Returns the call that only previews this one. */

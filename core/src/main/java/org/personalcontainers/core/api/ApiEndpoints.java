@@ -290,12 +290,12 @@ public final class ApiEndpoints {
           .parameters(DRY_RUN)
           .body(BackupMessages.Selection.class)
           .returns(OperationList.class);
-  public static final ApiEndpoint<NoBody, BackupFiles> LIST_BACKUP_FILES =
+  public static final ApiEndpoint<NoBody, FileListing> LIST_BACKUP_FILES =
       declare("GET", "/v1/backups/{backup}/files", "List a directory in a backup")
           .role(ADMIN)
           .routing(Routing.LOCAL)
           .parameters(ApiParameters.BACKUP, ApiParameters.BACKUP_PATH)
-          .returns(BackupFiles.class);
+          .returns(FileListing.class);
   public static final ApiEndpoint<NoBody, byte[]> DOWNLOAD_BACKUP_FILE =
       declare(
               "GET",
@@ -680,6 +680,70 @@ public final class ApiEndpoints {
           .role(DEPLOYER)
           .parameters(STACK, LOG_SERVICE, LOG_TAIL, LOG_SINCE, LOG_FAILED, LOG_AFTER, WAIT)
           .returns(StackLogs.class);
+  public static final ApiEndpoint<FileTransfers.Space, FileTransfers.Readiness> PREPARE_MOUNT =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/files/prepare",
+              "Attach and enlarge the block volume of a path, if that is needed; while the stack is stopped, repeat it every 10 s")
+          .role(DEPLOYER)
+          .idempotent()
+          .parameters(STACK, ApiParameters.FILE_PATH, DRY_RUN)
+          .body(FileTransfers.Space.class)
+          .returns(FileTransfers.Readiness.class);
+  public static final ApiEndpoint<NoBody, FileListing> LIST_STACK_FILES =
+      declare(
+              "GET",
+              "/v1/stacks/{stack}/files",
+              "List a directory in a mount; without a path, list the mounts")
+          .role(DEPLOYER)
+          .routing(Routing.LOCAL)
+          .parameters(STACK, ApiParameters.FILE_PATH)
+          .returns(FileListing.class);
+  public static final ApiEndpoint<NoBody, byte[]> DOWNLOAD_STACK_FILE =
+      declare("GET", "/v1/stacks/{stack}/files/content", "Download from a mount; records an event")
+          .role(DEPLOYER)
+          .parameters(STACK, ApiParameters.FILE_PATH, ApiParameters.ARCHIVE)
+          .downloads();
+  public static final ApiEndpoint<NoBody, NoBody> DELETE_STACK_FILE =
+      declare("DELETE", "/v1/stacks/{stack}/files", "Delete a file or a directory in a mount")
+          .role(DEPLOYER)
+          .routing(Routing.LOCAL)
+          .parameters(STACK, ApiParameters.FILE_PATH)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<FileTransfers.UploadRequest, FileTransfers.Upload>
+      BEGIN_FILE_UPLOAD =
+          declare("POST", "/v1/stacks/{stack}/files/uploads", "Begin an upload to a mount")
+              .role(DEPLOYER)
+              .routing(Routing.LOCAL)
+              .parameters(STACK, ApiParameters.FILE_PATH)
+              .body(FileTransfers.UploadRequest.class)
+              .returns(FileTransfers.Upload.class);
+  public static final ApiEndpoint<byte[], FileTransfers.UploadStatus> WRITE_FILE_UPLOAD =
+      declare(
+              "PUT",
+              "/v1/stacks/{stack}/files/uploads/{node}/{upload}",
+              "Send the next chunk of an upload; at most 512 KiB")
+          .role(DEPLOYER)
+          .routing(Routing.LOCAL)
+          .idempotent()
+          .parameters(STACK, ApiParameters.NODE, ApiParameters.UPLOAD, ApiParameters.OFFSET)
+          .body(byte[].class)
+          .returns(FileTransfers.UploadStatus.class);
+  public static final ApiEndpoint<NoBody, FileTransfers.UploadStatus> FINISH_FILE_UPLOAD =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/files/uploads/{node}/{upload}",
+              "Move the files of an upload to its path; repeat it until it is done")
+          .role(DEPLOYER)
+          .routing(Routing.LOCAL)
+          .idempotent()
+          .parameters(
+              STACK,
+              ApiParameters.NODE,
+              ApiParameters.UPLOAD,
+              ApiParameters.OFFSET,
+              ApiParameters.FILE_PATH)
+          .returns(FileTransfers.UploadStatus.class);
   public static final ApiEndpoint<ExecRequest, ExecEvent> EXEC =
       declare(
               "POST",

@@ -176,6 +176,18 @@ public final class ApiParameters {
   public static final ApiParameter<String> BACKUP_PATH =
       new ApiParameter<>(
           "path", String.class, "The `path` of an entry; omit it to list the mounts and dumps");
+  public static final ApiParameter<String> FILE_PATH =
+      new ApiParameter<>(
+          "path",
+          String.class,
+          "A service and a path in one of its mounts, such as `web:/data/app.ini`");
+  public static final ApiParameter<Boolean> ARCHIVE =
+      new ApiParameter<>("archive", Boolean.class, "Return a tar archive, also of a directory");
+  public static final ApiParameter<String> UPLOAD =
+      new ApiParameter<>("upload", String.class, "The ID of the upload");
+  public static final ApiParameter<Long> OFFSET =
+      new ApiParameter<>(
+          "offset", Long.class, "The number of bytes that were sent before this request");
   public static final ApiParameter<Boolean> ALL_CLUSTERS =
       new ApiParameter<>("all", Boolean.class, "Also list the backups of other clusters");
   public static final ApiParameter<Boolean> COVERAGE =

@@ -35,7 +35,8 @@ public record OperationList(List<Item> operations) {
     MAINTAIN_NODES,
     REBALANCE,
     VERIFY_VOLUME,
-    RESOLVE_VOLUME;
+    RESOLVE_VOLUME,
+    PREPARE_VOLUME;
 
     /** The progress of these is in bytes. */
     public boolean usesRepository() {

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
@@ -33,6 +34,7 @@ public sealed interface OperationTask {
       case ChangeBricks task -> new OfVolume(task.name());
       case MoveBlockVolume task -> new OperationScope.OfStack(task.stack());
       case MoveData task -> new OperationScope.OfStack(task.stack());
+      case PrepareVolume task -> new OperationScope.OfStack(task.stack());
       case ResolveCopies task -> new OperationScope.OfStack(task.stack());
       case VerifyCopies _ -> new OperationScope.OfCopies();
       case DeleteData task ->
@@ -77,6 +79,7 @@ public sealed interface OperationTask {
     return switch (this) {
       case HealFiles _, ResolveSplitBrain _, DeleteVolume _, ChangeBricks _, ReplaceNode _ -> true;
       case MoveBlockVolume _, DataTask _, Backup _, Rebalance _, VerifyCopies _ -> true;
+      case PrepareVolume _ -> true;
       case MaintainNodes task -> task.phase() != MaintainNodes.Phase.INSTALL;
       case ReplicateVolume task -> ledger.volumes().get(task.name()) instanceof VolumeRecord.Local;
       // In the last phase, canceling only starts the services without waiting for all mounts.
@@ -152,6 +155,25 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "delete volume " + name;
+    }
+  }
+
+  /**
+   * Enlarges a block volume for a client that copies files, and keeps it attached while its stack
+   * is stopped. It ends when the client no longer renews it.
+   *
+   * @param sizeBytes the size that the volume must reach; 0 if it is large enough
+   */
+  record PrepareVolume(
+      StackName stack, BlockVolumeName name, BlockVolumeGroup group, long sizeBytes, long renewals)
+      implements OperationTask {
+    public PrepareVolume renewed(long wantedBytes) {
+      return new PrepareVolume(stack, name, group, Math.max(sizeBytes, wantedBytes), renewals + 1);
+    }
+
+    @Override
+    public String description() {
+      return "prepare volume " + name + " for copying files";
     }
   }
 

@@ -53,6 +53,11 @@ public final class BlockPlacement {
             });
     input.ledger().operations().running(OperationTask.MoveData.class).forEach(this::claim);
     input.ledger().operations().running(OperationTask.ResolveCopies.class).forEach(this::claim);
+    for (var task : input.ledger().operations().running(OperationTask.PrepareVolume.class)) {
+      if (input.stacks().get(task.stack()) instanceof DesiredStack.Stopped) {
+        claim(task.stack(), task.group());
+      }
+    }
     for (var task : input.ledger().operations().running(OperationTask.Backup.class)) {
       task.progress().stream()
           .flatMap(progress -> progress.volumes().stream())

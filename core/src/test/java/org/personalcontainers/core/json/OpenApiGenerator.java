@@ -115,11 +115,16 @@ final class OpenApiGenerator {
           endpoint.parameters().stream().map(each -> parameter(endpoint, each)).toList());
     }
     if (endpoint.requestType() != NoBody.class) {
-      operation.put(
-          "requestBody", object("required", true, "content", json(endpoint.requestType())));
+      Map<String, Object> content =
+          endpoint.requestType() == byte[].class ? bytes() : json(endpoint.requestType());
+      operation.put("requestBody", object("required", true, "content", content));
     }
     operation.put("responses", responses(endpoint));
     return operation;
+  }
+
+  private static Map<String, Object> bytes() {
+    return object("application/octet-stream", object("schema", STRING));
   }
 
   private static String description(ApiEndpoint<?, ?> endpoint) {
@@ -167,7 +172,7 @@ final class OpenApiGenerator {
     Map<String, Object> content =
         switch (endpoint.content()) {
           case JSON, LARGE_JSON -> json(type);
-          case BYTES -> object("application/octet-stream", object("schema", STRING));
+          case BYTES -> bytes();
           // OpenAPI 3.1 cannot describe the items of a stream.
           case EVENT_STREAM ->
               object(

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.BackupFiles;
 import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.api.FileListing;
 import org.personalcontainers.core.api.NodeTasks;
 import org.personalcontainers.core.api.RepositoryListing;
 import org.personalcontainers.core.api.StackTasks;
@@ -32,7 +32,7 @@ record SimAgentQueries(SimRepository repository) implements AgentConnector {
     return Stream.of(
             new RepositoryQuery.Found(RepositoryQuery.State.READY, "repository"),
             listing(),
-            new BackupFiles(List.of(), false),
+            new FileListing(List.of(), false),
             new StackTasks(List.of()),
             new NodeTasks(List.of()),
             new DockerVolumes(List.of()))

@@ -36,6 +36,12 @@ public record ApiRoute(ApiEndpoint<?, ?> endpoint, Handler<ServerResponse> handl
     return encoding(endpoint, request -> handler.handle(request, decode(codec, request)));
   }
 
+  /** Binds a handler whose request body is not JSON. */
+  public static <R> ApiRoute ofBytes(
+      ApiEndpoint<byte[], R> endpoint, BodyHandler<byte[], R> handler) {
+    return encoding(endpoint, request -> handler.handle(request, request.request().body()));
+  }
+
   /** Binds a handler that decodes a request body and returns a stream or sets headers. */
   public static <Q> ApiRoute streaming(
       ApiEndpoint<Q, ?> endpoint, BodyHandler<Q, ServerResponse> handler) {

@@ -39,6 +39,8 @@ import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 import org.personalcontainers.manager.store.RaftRole;
 import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.workload.exec.ExecRelay;
+import org.personalcontainers.manager.workload.files.StackFileRelay;
+import org.personalcontainers.manager.workload.files.VolumePreparation;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
@@ -144,6 +146,8 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new JobEndpoints(context).all());
     ExecRelay exec = new ExecRelay(context, tasks, new UserAuthenticator(users)::refresh);
     routes.addAll(new ExecEndpoints(exec).all());
+    routes.addAll(
+        new StackFileEndpoints(new StackFileRelay(context), new VolumePreparation(context)).all());
     routes.addAll(new CertificateEndpoints(context).all());
     routes.addAll(OperationEndpoints.healing(context));
     routes.addAll(new SecretEndpoints(context).all());

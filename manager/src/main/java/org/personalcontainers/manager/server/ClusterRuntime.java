@@ -57,6 +57,7 @@ import org.personalcontainers.manager.store.events.EventWriter;
 import org.personalcontainers.manager.workload.certificates.AcmeGateway;
 import org.personalcontainers.manager.workload.certificates.CertificateController;
 import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
+import org.personalcontainers.manager.workload.files.VolumePreparation;
 import org.personalcontainers.manager.workload.gate.HealthGateController;
 import org.personalcontainers.manager.workload.registry.ImagePullController;
 import org.personalcontainers.manager.workload.registry.ImageUpdateController;
@@ -188,6 +189,7 @@ final class ClusterRuntime implements AutoCloseable {
         List.of(
             new BackupHandler(context),
             new DataOperationHandler(context),
+            new VolumePreparation(context),
             new MaintenanceHandler(service, store::migrate),
             verification);
     Duration interval = MaintenanceScheduler.INTERVAL;

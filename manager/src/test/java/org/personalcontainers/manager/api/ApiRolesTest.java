@@ -109,6 +109,13 @@ class ApiRolesTest {
       deployer POST /v1/stacks/{stack}/update
       deployer POST /v1/stacks/{stack}/exec
       deployer POST /v1/exec/{session}
+      deployer POST /v1/stacks/{stack}/files/prepare
+      deployer GET /v1/stacks/{stack}/files
+      deployer GET /v1/stacks/{stack}/files/content
+      deployer DELETE /v1/stacks/{stack}/files
+      deployer POST /v1/stacks/{stack}/files/uploads
+      deployer PUT /v1/stacks/{stack}/files/uploads/{node}/{upload}
+      deployer POST /v1/stacks/{stack}/files/uploads/{node}/{upload}
       deployer POST /v1/stacks/{stack}/start
       deployer DELETE /v1/stacks/{stack}
       admin POST /v1/certificates/{domain}/renew
@@ -325,7 +332,7 @@ class ApiRolesTest {
   private static int status(
       UserApiFixture users, Client client, ApiEndpoint<?, ?> endpoint, String stack)
       throws InterruptedException {
-    String path = endpoint.path().replace("{stack}", stack);
+    String path = endpoint.path().replace("{stack}", stack).replace("{node}", "pi1");
     return users
         .api()
         .handle(client.request(endpoint.method(), path, new TreeMap<>(), new byte[0]))

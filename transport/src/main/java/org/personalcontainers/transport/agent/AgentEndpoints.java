@@ -18,10 +18,11 @@ import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BackupFiles;
 import org.personalcontainers.core.api.BootstrapMessages.Candidates;
 import org.personalcontainers.core.api.ExecEvent;
 import org.personalcontainers.core.api.ExecInput;
+import org.personalcontainers.core.api.FileListing;
+import org.personalcontainers.core.api.FileTransfers;
 import org.personalcontainers.core.api.ImageList;
 import org.personalcontainers.core.api.JobList;
 import org.personalcontainers.core.api.NoBody;
@@ -278,14 +279,44 @@ public final class AgentEndpoints {
           declare("POST", "/v1/repository/passwords", "Add or remove a password of the repository")
               .body(RepositoryQuery.PasswordChange.class)
               .returns(NoBody.class);
-  public static final ApiEndpoint<RepositoryQuery, BackupFiles> LIST_SNAPSHOT_FILES =
+  public static final ApiEndpoint<RepositoryQuery, FileListing> LIST_SNAPSHOT_FILES =
       declare("POST", "/v1/repository/files", "List a directory in a snapshot, with names as paths")
           .body(RepositoryQuery.class)
-          .returnsLarge(BackupFiles.class);
+          .returnsLarge(FileListing.class);
   public static final ApiEndpoint<RepositoryQuery, byte[]> READ_SNAPSHOT_FILE =
       declare("POST", "/v1/repository/content", "Read a file in a snapshot")
           .body(RepositoryQuery.class)
           .downloads();
+
+  // The files in the mounts of stacks.
+  public static final ApiEndpoint<MountedPath, FileListing> LIST_FILES =
+      declare("POST", "/v1/files/list", "List a directory in a mount")
+          .body(MountedPath.class)
+          .returns(FileListing.class);
+  public static final ApiEndpoint<MountedPath, byte[]> READ_FILE =
+      declare("POST", "/v1/files/content", "Read a file, or an archive of a path")
+          .parameters(ApiParameters.ARCHIVE)
+          .body(MountedPath.class)
+          .downloads();
+  public static final ApiEndpoint<MountedPath, NoBody> DELETE_FILE =
+      declare("POST", "/v1/files/delete", "Delete a path in a mount")
+          .body(MountedPath.class)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<MountedPath.Upload, NoBody> BEGIN_FILE_UPLOAD =
+      declare("POST", "/v1/files/begin", "Begin an upload to a mount")
+          .parameters(ApiParameters.UPLOAD)
+          .body(MountedPath.Upload.class)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<byte[], FileTransfers.UploadStatus> WRITE_FILE_UPLOAD =
+      declare("POST", "/v1/files/write", "Add a chunk to an upload")
+          .parameters(STACK, ApiParameters.UPLOAD, ApiParameters.OFFSET)
+          .body(byte[].class)
+          .returns(FileTransfers.UploadStatus.class);
+  public static final ApiEndpoint<MountedPath, FileTransfers.UploadStatus> FINISH_FILE_UPLOAD =
+      declare("POST", "/v1/files/finish", "Move the files of an upload into place")
+          .parameters(ApiParameters.UPLOAD, ApiParameters.OFFSET)
+          .body(MountedPath.class)
+          .returns(FileTransfers.UploadStatus.class);
 
   // Joining. JOIN_HELLO and JOIN_POLL are the only endpoints for unauthenticated clients.
   public static final ApiEndpoint<JoinHello, JoinChallenge> JOIN_HELLO =

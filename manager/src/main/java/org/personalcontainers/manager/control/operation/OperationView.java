@@ -45,6 +45,7 @@ public record OperationView(Ledger ledger, Plan plan) {
       case OperationTask.MaintainNodes _ -> OperationList.Kind.MAINTAIN_NODES;
       case OperationTask.VerifyCopies _ -> OperationList.Kind.VERIFY_VOLUME;
       case OperationTask.ResolveCopies _ -> OperationList.Kind.RESOLVE_VOLUME;
+      case OperationTask.PrepareVolume _ -> OperationList.Kind.PREPARE_VOLUME;
       case OperationTask.Rebalance _ -> OperationList.Kind.REBALANCE;
       case OperationTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
       case OperationTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.OperationTask;
@@ -238,13 +239,22 @@ final class BlockVolumePlanner {
   private void grow(
       BlockVolumeName volume, NodeName node, BlockStatus.Device device, BlockVolumeGroup group) {
     long size = device.sizeBytes();
+    Optional<OperationTask.PrepareVolume> copy =
+        input.ledger().operations().running(OperationTask.PrepareVolume.class).stream()
+            .filter(task -> task.name().equals(volume))
+            .findFirst();
+    // Only the copy writes to a stopped stack's volume, and some nodes unmount a volume to enlarge
+    // it.
     boolean isFilling =
-        device.usedPercent() >= (size < LARGE_BYTES ? GROWTH_PERCENT : LARGE_GROWTH_PERCENT);
+        device.usedPercent() >= (size < LARGE_BYTES ? GROWTH_PERCENT : LARGE_GROWTH_PERCENT)
+            && copy.filter(task -> input.stacks().get(task.stack()) instanceof DesiredStack.Stopped)
+                .isEmpty();
     long wanted =
         isFilling
             ? size + Math.min(size, MAX_GROWTH_BYTES)
             : group.initialBytes(volume).orElse(size);
-    long grown = Math.min(limit(volume, group), wanted);
+    long requested = copy.map(OperationTask.PrepareVolume::sizeBytes).orElse(0L);
+    long grown = Math.min(limit(volume, group), Math.max(wanted, requested));
     if (device.state() == BlockStatus.State.ATTACHING) {
       await(volume, node, "the volume to be checked and mounted");
     } else if (grown - size >= BlockVolumeName.SHARD_BYTES) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.BackupFiles;
+import org.personalcontainers.core.api.FileListing;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.operation.BackupId;
@@ -44,9 +44,9 @@ public final class BackupBrowser {
     this.manifest = repository.manifest(id);
   }
 
-  public BackupFiles list(String path) {
+  public FileListing list(String path) {
     if (path.isEmpty()) {
-      Stream<BackupFiles.Entry> parts =
+      Stream<FileListing.Entry> parts =
           manifest.parts().stream()
               .filter(saved -> saved.snapshot().isPresent())
               .map(
@@ -57,34 +57,34 @@ public final class BackupBrowser {
                         isDump || saved.attributes().isEmpty(),
                         Optional.of(saved.bytes()).filter(_ -> !isDump));
                   });
-      return new BackupFiles(
+      return new FileListing(
           Stream.concat(parts, Stream.of(entry(configuration(), true, Optional.empty()))).toList(),
           false);
     }
     if (path.equals(configuration())) {
-      return new BackupFiles(List.of(entry(path, true, Optional.empty())), false);
+      return new FileListing(List.of(entry(path, true, Optional.empty())), false);
     }
-    SortedMap<String, BackupFiles.Entry> entries = new TreeMap<>();
+    SortedMap<String, FileListing.Entry> entries = new TreeMap<>();
     boolean truncated = false;
     for (Source source : sources(path)) {
-      BackupFiles found = list(source);
+      FileListing found = list(source);
       truncated |= found.truncated();
       for (var it : found.entries()) {
         entries.putIfAbsent(
             it.path(),
-            new BackupFiles.Entry(
+            new FileListing.Entry(
                 path.replaceFirst("/$", "") + it.path(), it.type(), it.bytes(), it.modified()));
       }
     }
-    return new BackupFiles(List.copyOf(entries.values()), truncated);
+    return new FileListing(List.copyOf(entries.values()), truncated);
   }
 
-  private static BackupFiles.Entry entry(String path, boolean isFile, Optional<Long> bytes) {
-    return new BackupFiles.Entry(
-        path, isFile ? BackupFiles.Type.FILE : BackupFiles.Type.DIRECTORY, bytes, Optional.empty());
+  private static FileListing.Entry entry(String path, boolean isFile, Optional<Long> bytes) {
+    return new FileListing.Entry(
+        path, isFile ? FileListing.Type.FILE : FileListing.Type.DIRECTORY, bytes, Optional.empty());
   }
 
-  private BackupFiles list(Source source) {
+  private FileListing list(Source source) {
     return repository.send(
         AgentEndpoints.LIST_SNAPSHOT_FILES,
         new RepositoryQuery(repository.access(), source.snapshot(), source.path()));
@@ -151,7 +151,7 @@ public final class BackupBrowser {
                     list(it).entries().stream()
                         .anyMatch(
                             entry ->
-                                entry.path().isEmpty() && entry.type() == BackupFiles.Type.FILE))
+                                entry.path().isEmpty() && entry.type() == FileListing.Type.FILE))
             .findFirst()
             .orElseThrow(() -> notFound(path));
     return ServerResponse.stream(

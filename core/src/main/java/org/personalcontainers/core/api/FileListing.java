@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The entries of a directory in a backup.
+ * The entries of a directory in a backup or in a mount. A file is listed as its only entry.
  *
  * @param truncated whether the directory has more entries
  */
-public record BackupFiles(List<Entry> entries, boolean truncated) {
+public record FileListing(List<Entry> entries, boolean truncated) {
   public static final int MAX_ENTRIES = 2_000;
 
-  public BackupFiles {
+  public FileListing {
     entries = List.copyOf(entries);
   }
 
@@ -24,7 +24,7 @@ public record BackupFiles(List<Entry> entries, boolean truncated) {
    */
   public record Entry(String path, Type type, Optional<Long> bytes, Optional<Instant> modified) {}
 
-  /** Only files can be downloaded. */
+  /** Links, FIFOs, sockets and devices are OTHER. */
   public enum Type {
     FILE,
     DIRECTORY,

@@ -1,0 +1,73 @@
+package org.personalcontainers.agent.background;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.CommandRunner.Exited;
+import org.personalcontainers.core.spec.HostPath;
+
+/**
+ * Finds the directory of a volume or a mount on this node.
+ *
+ * @param timeout how long a file system may take to respond
+ */
+public record DataDirectories(CommandRunner runner, DockerApiClient docker, Duration timeout) {
+  /** Throws unless the file system that holds the directory is mounted. It can be missing. */
+  public Path of(DataLocation location) throws IOException {
+    return switch (location) {
+      case DataLocation.Block(var name) -> {
+        requireMounted(name.mountPoint());
+        yield realPath(name.mountPoint(), name.dataDirectory());
+      }
+      case DataLocation.Local(String name, _) -> {
+        if (docker.get("/volumes/" + name) instanceof DockerApiResponse.Ok(JsonNode volume)
+            && !(volume.path("Driver").asText().equals("local")
+                && volume.path("Options").isEmpty())) {
+          throw new IOException("Docker volume " + name + " has a driver or options");
+        }
+        yield Path.of(DataJobs.body(docker.get("/info")).path("DockerRootDir").asText(), "volumes")
+            .toRealPath()
+            .resolve(name, "_data");
+      }
+      case DataLocation.Shared(var mount, var path) -> {
+        requireMounted(mount);
+        yield realPath(mount, path);
+      }
+    };
+  }
+
+  /** Resolves only the links that lead to the mount point, which an administrator has made. */
+  private static Path realPath(HostPath mount, HostPath path) throws IOException {
+    Path root = Path.of(mount.value()).toRealPath();
+    return withoutLinks(
+        root, root.resolve(Path.of(mount.value()).relativize(Path.of(path.value()))));
+  }
+
+  /** A container can create a link to any directory of the node. */
+  static Path withoutLinks(Path root, Path path) throws IOException {
+    for (Path part = path; part != null && !part.equals(root); part = part.getParent()) {
+      if (Files.isSymbolicLink(part)) {
+        throw new IOException(part + " is a symbolic link");
+      }
+    }
+    return path;
+  }
+
+  void requireMounted(HostPath point) throws IOException {
+    if (!isMounted(point)) {
+      throw new IOException(point + " is not mounted");
+    }
+  }
+
+  boolean isMounted(HostPath point) {
+    List<String> test = List.of("mountpoint", "--quiet", point.value());
+    return runner.run(timeout, test) instanceof Exited(int code, _, _) && code == 0;
+  }
+}

@@ -1,0 +1,2 @@
+/** Gives clients access to the files in the mounts of stacks. */
+package org.personalcontainers.manager.workload.files;
