@@ -9,16 +9,17 @@ import { keyValues, pcctl } from "../../format";
 const TEMPLATE = `services:
   web:
     image: nginx:1.29
-    networks: [proxy_traefik]
-    deploy:
-      labels:
-        traefik.enable: "true"
-        traefik.http.routers.web.rule: Host(\`www.example.org\`)
-        traefik.http.services.web.loadbalancer.server.port: "80"
-networks:
-  proxy_traefik:
-    external: true
+    expose: [80]
 `;
+
+const DOMAINS = "PCCTL_DOMAINS";
+
+const DOMAIN: Field = {
+  name: "domains",
+  label: "Domain",
+  placeholder: "blog.example.org",
+  hint: "Serves the app over HTTPS without labels in the file. If it has several ports, use HOST=SERVICE:PORT.",
+};
 
 const NAME: Field = { name: "name", label: "Stack name", required: true, placeholder: "blog" };
 
@@ -36,10 +37,19 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     type: "textarea",
     hint: `One NAME=VALUE on each line, for \${NAME} in the file.${deployed ? " Variables that you omit keep their values." : ""}`,
   };
+  const deployedDomains = deployed?.settings[DOMAINS] ?? "";
+  const domains = (values.domains ?? deployedDomains).split(/[\s,]+/).filter(Boolean);
+  const changesDomains = domains.join(",") !== deployedDomains;
   const deploy: Action = {
     title: `Deploy ${stack}`,
     confirm: "Deploy",
-    command: () => pcctl("stack deploy compose.yml --name", stack, values.variables && "--env-file=.env"),
+    command: () =>
+      pcctl(
+        "stack deploy compose.yml --name",
+        stack,
+        values.variables && "--env-file=.env",
+        changesDomains && `--domain=${domains.join(",") || "none"}`,
+      ),
     commandNote:
       deployed &&
       "Unlike this form, the command needs the original .env and local files, and resets the scale.",
@@ -47,7 +57,11 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     ...stackChange(async (query) =>
       api.POST("/v1/stacks/{stack}/compose", {
         params: { path: { stack: stack || "unnamed" }, query },
-        body: { text, values: keyValues(values.variables), baseRevision: revision || undefined },
+        body: {
+          text,
+          values: { ...keyValues(values.variables), ...(changesDomains && { [DOMAINS]: domains.join(",") }) },
+          baseRevision: revision || undefined,
+        },
       }),
     ),
   };
@@ -61,6 +75,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
       action={whenApplied(deploy, discard)}
     >
       {!deployed && <Fields fields={[NAME]} values={values} onChange={setValues} />}
+      <Fields fields={[DOMAIN]} values={{ domains: deployedDomains, ...values }} onChange={setValues} />
       <details>
         <summary>Set variables</summary>
         <Fields fields={[variables]} values={values} onChange={setValues} />

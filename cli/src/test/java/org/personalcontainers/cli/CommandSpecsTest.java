@@ -49,6 +49,7 @@ final class CommandSpecsTest {
           "jobs",
           "check",
           "completion",
+          "config",
           "diff",
           "download",
           "events",
@@ -120,11 +121,11 @@ final class CommandSpecsTest {
         .forEach(line -> assertDoesNotThrow(() -> line.formatted(), line));
   }
 
-  /** Two commands print a script or a file. */
+  /** Three commands print a script or a file. */
   @ParameterizedTest
   @MethodSource("commands")
   void everyCommandHasOutputOption(Subcommand<CliCommand> command) {
-    boolean isRaw = Set.of("completion", "download").contains(command.name());
+    boolean isRaw = Set.of("completion", "config", "download").contains(command.name());
     assertEquals(
         !isRaw, command.target().spec().optionsMap().containsKey("--output"), command.name());
   }

@@ -48,13 +48,14 @@ final class ComposeCommands {
         .examples(
             "pcctl stack deploy core",
             "pcctl stack deploy blog.yml",
+            "pcctl stack deploy --domain git.example.org",
             "pcctl stack deploy --build",
             "pcctl stack deploy -c docker-compose.yml blog",
             "pcctl stack deploy . --name blog --set DOMAIN=blog.example.org",
             "pcctl stack deploy blog.yml --dry-run",
             "cat blog.yml | pcctl stack deploy - --name blog")
         .with(VariableOptions::addTo)
-        .option("NAME", "Stack name (default: the file or directory name)", NAME)
+        .option("NAME", "Stack name (default: the project, file or directory name)", NAME)
         .add(CliOptions.noBackup())
         .flag("Build the services that have a build key, and push their images", StackBuilder.BUILD)
         .flag("Also upload new and changed files to directories that exist", LocalBindUploads.SYNC)
@@ -66,7 +67,7 @@ final class ComposeCommands {
   }
 
   private static ExitCode deploy(Invocation cli) {
-    ComposeInput compose = ComposeInput.of(cli);
+    ComposeInput compose = ProjectLoader.load(cli);
     StackName name = compose.name(cli.option(NAME));
     return StackChangeFlow.deploy(name, compose, ComposeVariables.resolve(cli, compose), cli);
   }
@@ -80,7 +81,7 @@ final class ComposeCommands {
             """)
         .examples("pcctl stack diff blog.yml", "pcctl stack diff core")
         .with(VariableOptions::addTo)
-        .option("NAME", "Stack name (default: the file or directory name)", NAME)
+        .option("NAME", "Stack name (default: the project, file or directory name)", NAME)
         .add(OutputFormat.option(), EndpointResolver.option())
         .flag("Assume that the services with a build key are built", StackBuilder.BUILD)
         .optionalArgument(
@@ -91,9 +92,26 @@ final class ComposeCommands {
   }
 
   private static ExitCode diff(Invocation cli) {
-    ComposeInput compose = ComposeInput.of(cli);
+    ComposeInput compose = ProjectLoader.load(cli);
     StackName name = compose.name(cli.option(NAME));
     return StackChangeFlow.diff(name, compose, new StackBuilder(name, compose).values(cli), cli);
+  }
+
+  static CliCommand configCommand() {
+    return CliCommand.of("pcctl stack config [FILE|DIRECTORY] [OPTIONS]")
+        .description(
+            """
+     Prints the file that pcctl stack deploy sends: merged with its override file, and with the files that it includes
+     and extends. Errors in a merged file refer to these lines. Variables are not replaced.
+     """)
+        .examples("pcctl stack config", "pcctl stack config blog | cat -n")
+        .with(VariableOptions::addTo)
+        .optionalArgument("FILE", "Compose file or directory (default: the current directory)")
+        .runs(
+            cli -> {
+              cli.out().print(ProjectLoader.load(cli).text());
+              return ExitCode.SUCCESS;
+            });
   }
 
   static CliCommand checkCommand() {
@@ -106,7 +124,7 @@ final class ComposeCommands {
             """)
         .examples("pcctl stack check blog.yml", "pcctl stack check . --set DOMAIN=blog.example.org")
         .with(VariableOptions::addTo)
-        .option("NAME", "Stack name (default: the file or directory name)", NAME)
+        .option("NAME", "Stack name (default: the project, file or directory name)", NAME)
         .flag("Do not contact a cluster", OFFLINE)
         .add(OutputFormat.option(), EndpointResolver.option())
         .flag("Assume that the services with a build key are built", StackBuilder.BUILD)
@@ -118,7 +136,7 @@ final class ComposeCommands {
   }
 
   private static ExitCode check(Invocation cli) {
-    ComposeInput compose = ComposeInput.of(cli);
+    ComposeInput compose = ProjectLoader.load(cli);
     StackName name =
         compose.name(cli.option(NAME).or(compose::defaultName).or(() -> Optional.of("stdin")));
     VariableValues values = new StackBuilder(name, compose).values(cli);

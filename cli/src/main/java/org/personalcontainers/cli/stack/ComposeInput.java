@@ -22,6 +22,7 @@ import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 
@@ -32,6 +33,9 @@ import org.personalcontainers.core.spec.StackName;
  * @param directory the directory that relative paths are resolved against; if empty, no local file
  *     is read
  * @param defaultName the default stack name
+ * @param mayReadOutsideDirectory false for a file from a pipe, which may be a download, and must
+ *     not read files such as ~/.ssh/id_rsa
+ * @param defaults the values of variables that nothing else sets
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record ComposeInput(
@@ -39,7 +43,25 @@ public record ComposeInput(
     byte[] bytes,
     Optional<Path> directory,
     Optional<String> defaultName,
-    Function<LocalFilePath, Optional<byte[]>> catalogueFiles) {
+    Function<LocalFilePath, Optional<byte[]>> catalogueFiles,
+    boolean mayReadOutsideDirectory,
+    VariableValues defaults) {
+  private ComposeInput(
+      String label,
+      byte[] bytes,
+      Optional<Path> directory,
+      Optional<String> defaultName,
+      Function<LocalFilePath, Optional<byte[]>> catalogueFiles) {
+    this(
+        label,
+        bytes,
+        directory,
+        defaultName,
+        catalogueFiles,
+        defaultName.isPresent(),
+        VariableValues.NONE);
+  }
+
   private ComposeInput(
       String label, byte[] bytes, Optional<Path> directory, Optional<String> defaultName) {
     this(label, bytes, directory, defaultName, path -> StackCatalogue.file(label, path));
@@ -228,9 +250,15 @@ public record ComposeInput(
         .orElse(label);
   }
 
-  /** A file from a pipe may be a download, so it must not read files such as ~/.ssh/id_rsa. */
-  boolean mayReadOutsideDirectory() {
-    return defaultName.isPresent();
+  /** Reads another file of the project. Returns empty if it does not exist. */
+  Optional<String> findText(LocalFilePath path) {
+    return Optional.of(path)
+        .filter(it -> Files.exists(resolve(it)))
+        .map(
+            it ->
+                new String(
+                    read(new RequiredFile(it, RequiredFile.Use.ENVIRONMENT)),
+                    StandardCharsets.UTF_8));
   }
 
   private Path resolve(LocalFilePath path) {

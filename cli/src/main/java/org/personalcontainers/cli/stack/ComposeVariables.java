@@ -26,6 +26,7 @@ final class ComposeVariables {
   static VariableValues resolve(Invocation cli, ComposeInput compose) {
     List<VariableValues> layers = new ArrayList<>();
     layers.add(profiles(String.join(",", cli.option(VariableOptions.PROFILE, NONE))));
+    layers.add(domains(cli.option(VariableOptions.DOMAIN, NONE)));
     layers.add(parseAssignments(cli.option(VariableOptions.SET, NONE)));
     layers.add(
         profiles(cli.console().environment().variable(VariableName.PROFILES.value()).orElse("")));
@@ -37,7 +38,16 @@ final class ComposeVariables {
         .map(directory -> directory.resolve(DEFAULT_ENV_FILE))
         .filter(Files::exists)
         .ifPresent(envFile -> layers.add(EnvFileLoader.read(envFile.toString(), merge(layers))));
+    layers.add(compose.defaults());
     return merge(layers);
+  }
+
+  private static VariableValues domains(String... routes) {
+    String text = String.join(",", routes);
+    return text.isEmpty()
+        ? VariableValues.NONE
+        : VariableValues.plain(
+            Map.of(VariableName.DOMAINS.value(), text.equals("none") ? "" : text));
   }
 
   private static VariableValues profiles(String names) {

@@ -42,6 +42,10 @@ public final class StackCommands {
         .add(
             "diff", "Show what deploying a compose file would change", ComposeCommands::diffCommand)
         .add("check", "Validate a compose file", ComposeCommands::checkCommand)
+        .add(
+            "config",
+            "Print a compose file merged with its other files",
+            ComposeCommands::configCommand)
         .add("ls", "List stacks", StackCommands::listCommand)
         .add("ps", "List the services and tasks of a stack", inspection::psCommand)
         .add("show", "Show the compose file, settings and URLs of a stack", inspection::showCommand)

@@ -10,11 +10,16 @@ final class VariableOptions {
   static final String FILE = "--env-file";
   static final String SET = "--set";
   static final String PROFILE = "--profile";
+  static final String DOMAIN = "--domain";
 
   private VariableOptions() {}
 
   static CliCommand addTo(CliCommand command) {
     return command
+        .repeatable(
+            "HOST[=SERVICE[:PORT]]",
+            "Serve a service over HTTPS; kept until you pass another domain, or none",
+            DOMAIN)
         .repeatable("NAME=VALUE", "Set a variable; overrides env files", SET)
         .repeatable("FILE", "Read variables from a file; overrides .env", FILE)
         .repeatable(

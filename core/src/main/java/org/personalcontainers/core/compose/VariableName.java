@@ -18,6 +18,9 @@ public record VariableName(String value) implements StringValue<VariableName> {
   /** The comma-separated profiles to enable. */
   public static final VariableName PROFILES = new VariableName("COMPOSE_PROFILES");
 
+  /** The comma-separated values of {@code --domain}. Later deployments keep them. */
+  public static final VariableName DOMAINS = new VariableName("PCCTL_DOMAINS");
+
   public VariableName {
     if (value.length() > MAX_LENGTH) {
       throw new InvalidValueException(

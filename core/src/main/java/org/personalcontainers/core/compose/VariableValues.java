@@ -35,8 +35,7 @@ public record VariableValues(SortedMap<VariableName, VariableValue> byName) {
 
   /**
    * Defines {@code PCCTL_STACK}, which lets a file name resources after its stack and so be
-   * deployed twice. Docker Compose's own variable for this stays unset: files use it in volume
-   * names, so setting it would restart an existing stack with new, empty volumes.
+   * deployed twice.
    */
   public static VariableValues builtIn(StackName name) {
     return plain(Map.of("PCCTL_STACK", name.value()));

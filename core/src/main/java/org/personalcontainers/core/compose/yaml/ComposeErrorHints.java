@@ -8,7 +8,7 @@ enum ComposeErrorHints implements YamlFileType {
   COMPOSE;
 
   static final String MERGE_FILES =
-      "to merge the files, run: docker compose config --no-path-resolution > stack.yml";
+      "deploy the file by its path with pcctl stack deploy, or merge the files with: pcctl stack config";
 
   @Override
   public String fileName() {

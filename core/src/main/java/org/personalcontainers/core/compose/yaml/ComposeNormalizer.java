@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.personalcontainers.core.compose.yaml.ValueSchema.Dropped;
 import org.personalcontainers.core.compose.yaml.ValueSchema.FixedKeys;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Ignored;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Rejected;
@@ -143,6 +144,7 @@ final class ComposeNormalizer {
         diagnostics.markIgnored(path);
         diagnostics.warn(path, position, path.last() + " has no effect: " + reason, remedy);
       }
+      case Dropped() -> diagnostics.markIgnored(path);
       case Rejected(var message, var remedy) -> diagnostics.reject(path, position, message, remedy);
     }
   }

@@ -18,6 +18,18 @@ final class ComposePrinter {
     return String.join("\n", mapping(tree)) + "\n";
   }
 
+  /** Prints a tree whose variables have not been replaced, so its dollar signs stay as they are. */
+  static String printSource(YamlNode.Mapping tree) {
+    return print(
+        YamlTreeEdits.mapScalars(
+            tree,
+            it ->
+                it.style() == YamlNode.Style.PLAIN && !it.text().contains("\n")
+                    ? it
+                    : new YamlNode.Scalar(
+                        it.position(), YamlScalars.format(it.text()), YamlNode.Style.PLAIN)));
+  }
+
   private static List<String> mapping(YamlNode.Mapping mapping) {
     if (mapping.entries().isEmpty()) {
       return List.of("{}");

@@ -88,7 +88,8 @@ public final class ComposeYaml {
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(OnlyIfFilter.apply(document), all);
     Mapping translated =
-        StackExtensions.withPrePull(translate(routed, diagnostics), tree, normalizer);
+        StackExtensions.withPrePull(
+            translate(DomainRoutes.apply(routed, all, diagnostics), diagnostics), tree, normalizer);
     boolean isolated =
         new ComposeNode(KeyPath.ROOT, tree)
             .child(StackIsolation.KEY)

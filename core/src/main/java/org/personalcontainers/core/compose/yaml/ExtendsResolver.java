@@ -19,11 +19,11 @@ import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 final class ExtendsResolver {
   static final String KEY = "extends";
 
-  private static final int MAX_CHAIN = 10;
+  static final int MAX_CHAIN = 10;
 
   /** Keys that take a mapping or a list of NAME=VALUE. */
   private static final Set<String> ASSIGNMENTS =
-      Set.of("environment", "labels", "sysctls", "extra_hosts");
+      Set.of("environment", "labels", "sysctls", "extra_hosts", "args");
 
   /** Keys that take a mapping or a list of names. */
   private static final Set<String> NAMES = Set.of("networks", "depends_on");
@@ -63,7 +63,7 @@ final class ExtendsResolver {
     if (reference.child("file").isPresent()) {
       return reject(
           reference,
-          "extending a service from another file is not supported",
+          "the file that this service extends was not sent with it",
           ComposeErrorHints.MERGE_FILES);
     }
     if (parent.isEmpty()) {
@@ -91,7 +91,7 @@ final class ExtendsResolver {
     return Optional.empty();
   }
 
-  private static YamlNode.Mapping merge(YamlNode.Mapping inherited, YamlNode.Mapping own) {
+  static YamlNode.Mapping merge(YamlNode.Mapping inherited, YamlNode.Mapping own) {
     Map<String, Entry> entries = new LinkedHashMap<>(inherited.byKey());
     for (Entry entry : own.entries()) {
       entries.merge(
@@ -106,6 +106,12 @@ final class ExtendsResolver {
   }
 
   private static YamlNode merge(String key, YamlNode inherited, YamlNode own) {
+    // A key whose items are all commented out changes nothing.
+    if (YamlValueDescriptions.isNull(own)
+        && !(inherited instanceof YamlNode.Scalar)
+        && !ComposeSchema.COMMANDS.contains(key)) {
+      return inherited;
+    }
     if (asMapping(key, inherited) instanceof YamlNode.Mapping first
         && asMapping(key, own) instanceof YamlNode.Mapping second) {
       return merge(first, second);

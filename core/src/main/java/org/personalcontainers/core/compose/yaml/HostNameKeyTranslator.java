@@ -48,24 +48,36 @@ record HostNameKeyTranslator(
           "give that name to the service that receives the requests");
       return document;
     }
-    String router =
-        values.find(new VariableName("PCCTL_STACK")).map(VariableValue::reveal).orElse(SERVICE);
+    String port =
+        read(PORT, ScalarType.TEXT)
+            .flatMap(it -> diagnostics.parse(it, HostNameKeyTranslator::port))
+            .orElse("80");
+    return withRoute(document, target, labels(stackName(values), rule, port));
+  }
+
+  static String stackName(VariableValues values) {
+    return values.find(new VariableName("PCCTL_STACK")).map(VariableValue::reveal).orElse(SERVICE);
+  }
+
+  static Map<String, String> labels(String router, String rule, String port) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("traefik.enable", "true");
     labels.put("traefik.http.routers." + router + ".rule", rule);
     // A container that has just started or stopped can be unreachable for a moment.
     labels.put("traefik.http.routers." + router + ".middlewares", router + "-retry");
     labels.put("traefik.http.middlewares." + router + "-retry.retry.attempts", "3");
-    labels.put(
-        "traefik.http.services." + router + ".loadbalancer.server.port",
-        read(PORT, ScalarType.TEXT)
-            .flatMap(port -> diagnostics.parse(port, HostNameKeyTranslator::port))
-            .orElse("80"));
+    labels.put("traefik.http.services." + router + ".loadbalancer.server.port", port);
+    return labels;
+  }
+
+  /** Adds the labels to a service, and attaches it to the network of the ingress. */
+  static YamlNode.Mapping withRoute(
+      YamlNode.Mapping document, String target, Map<String, String> labels) {
     YamlNode.Mapping routed =
         YamlTreeEdits.mapServices(
             document,
             (node, service) ->
-                node.path().last().equals(target)
+                node.path().equals(KeyPath.ROOT.key("services").key(target))
                     ? YamlTreeEdits.update(
                         attach(node, service),
                         "deploy",
@@ -82,7 +94,7 @@ record HostNameKeyTranslator(
         .map(tree -> new ComposeNode(path, tree));
   }
 
-  private static String port(String text) {
+  static String port(String text) {
     if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > 65_535) {
       throw new InvalidValueException(
           "invalid port " + InvalidValueException.quoted(text), "use a number from 1 to 65535");

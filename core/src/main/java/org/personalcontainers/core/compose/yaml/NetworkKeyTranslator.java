@@ -77,11 +77,6 @@ final class NetworkKeyTranslator {
   }
 
   private Mapping translate(ComposeNode node, Mapping service) {
-    diagnostics.warnAtKey(
-        node,
-        CONTAINER_NAME,
-        "swarm names containers itself, so container_name works only as a host name",
-        "remove it if no other service connects to this name");
     Mapping rest = YamlTreeEdits.without(YamlTreeEdits.without(service, CONTAINER_NAME), "links");
     return node.child(MODE).isPresent()
         ? onHostNetwork(node, rest)

@@ -50,6 +50,17 @@ public final class StackExtensions {
         : Optional.empty();
   }
 
+  /** Returns the top-level {@code name}, which is the default name of the stack. */
+  public static Optional<String> projectName(String text, VariableValues values) {
+    return read(
+        text,
+        values,
+        value -> value,
+        (tree, normalizer, _) ->
+            normalize(tree, "name", ValueSchema.ScalarType.TEXT, normalizer)
+                .flatMap(ComposeNode::text));
+  }
+
   /** Returns the keys of {@code x-catalogue}. */
   public static SortedMap<String, String> listing(String text) {
     return ComposeLabels.of(

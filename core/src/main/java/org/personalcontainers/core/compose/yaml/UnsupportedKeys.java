@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.personalcontainers.core.compose.yaml.ValueSchema.Dropped;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Ignored;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Rejected;
 import org.personalcontainers.core.compose.yaml.ValueSchema.Restricted;
@@ -35,9 +36,6 @@ final class UnsupportedKeys {
           "use generic_resources: instead, and configure those resources in the node's Docker"
               + " daemon");
 
-  private static final Ignored DEFAULT_NETWORK_MODE =
-      new Ignored("services always use the networks of their stack", "remove it");
-
   private static final Rejected SHARED_NETWORK_MODE =
       new Rejected(
           "a service cannot share the network of another container, so its traffic would bypass"
@@ -47,11 +45,16 @@ final class UnsupportedKeys {
   static final Restricted NETWORK_MODES =
       new Restricted(
           Map.of(
-              "bridge", DEFAULT_NETWORK_MODE,
-              "default", DEFAULT_NETWORK_MODE,
-              "service", SHARED_NETWORK_MODE,
-              "container", SHARED_NETWORK_MODE,
-              "none", useNetworkInstead("closed", "{internal: true}")),
+              "bridge",
+              new Dropped(),
+              "default",
+              new Dropped(),
+              "service",
+              SHARED_NETWORK_MODE,
+              "container",
+              SHARED_NETWORK_MODE,
+              "none",
+              useNetworkInstead("closed", "{internal: true}")),
           Set.of("host"),
           Optional.of(useNetworkInstead("NAME", "{external: true}")));
 
@@ -64,10 +67,7 @@ final class UnsupportedKeys {
       new Restricted(
           Map.of(
               "bridge",
-              new Ignored(
-                  "a bridge network is limited to one node, so an overlay network is created"
-                      + " instead",
-                  "remove it"),
+              new Dropped(),
               "macvlan",
               NODE_LOCAL_DRIVER,
               "ipvlan",
@@ -164,7 +164,7 @@ final class UnsupportedKeys {
     }
     ignore(rules, "cpu_quota", NO_EQUIVALENT, "use cpus: instead");
     for (String key : List.of("attach", "develop", "pull_policy", "pull_refresh_after")) {
-      ignore(rules, key, "only docker compose uses it", "remove it");
+      rules.put(key, new Dropped());
     }
     ignore(
         rules,
@@ -229,8 +229,12 @@ final class UnsupportedKeys {
 
   static Map<String, Rule> forDocument() {
     Map<String, Rule> rules = new HashMap<>();
-    ignore(rules, "name", "the stack name comes from the deploy command", "remove it");
-    reject(rules, "include", "include is not supported", ComposeErrorHints.MERGE_FILES);
+    rules.put("name", new Dropped());
+    reject(
+        rules,
+        "include",
+        "the included files were not sent with this one",
+        ComposeErrorHints.MERGE_FILES);
     reject(rules, "models", "swarm does not support models", "remove them");
     return rules;
   }

@@ -116,4 +116,7 @@ sealed interface ValueSchema {
       case AnyOf either -> either.expectedAny();
     };
   }
+
+  /** The key is dropped without a warning, because the user has nothing to do about it. */
+  record Dropped() implements Rule {}
 }

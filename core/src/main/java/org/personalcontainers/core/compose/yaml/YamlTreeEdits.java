@@ -95,6 +95,31 @@ final class YamlTreeEdits {
     return with(document, "services", with(services.get(), entries));
   }
 
+  static Mapping mapValues(Mapping mapping, UnaryOperator<YamlNode> change) {
+    Map<String, Entry> entries = new LinkedHashMap<>(mapping.byKey());
+    entries.replaceAll(
+        (key, entry) -> new Entry(key, entry.position(), change.apply(entry.value())));
+    return with(mapping, entries);
+  }
+
+  /** Transforms all scalars, but no keys. */
+  static Mapping mapScalars(Mapping mapping, UnaryOperator<YamlNode.Scalar> change) {
+    return mapValues(mapping, value -> mapScalarsIn(value, change));
+  }
+
+  private static YamlNode mapScalarsIn(YamlNode node, UnaryOperator<YamlNode.Scalar> change) {
+    return switch (node) {
+      case YamlNode.Scalar scalar -> change.apply(scalar);
+      case Mapping mapping -> mapScalars(mapping, change);
+      case YamlNode.Sequence list ->
+          new YamlNode.Sequence(
+              list.position(),
+              list.items().stream().map(item -> mapScalarsIn(item, change)).toList(),
+              list.extent());
+      case YamlNode.Invalid _ -> node;
+    };
+  }
+
   static Optional<Mapping> child(Mapping mapping, String key) {
     return mapping.at(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
   }

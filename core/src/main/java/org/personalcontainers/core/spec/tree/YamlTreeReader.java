@@ -5,7 +5,9 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -45,10 +47,17 @@ public final class YamlTreeReader {
   private Optional<YamlNode> nonMappingRoot = Optional.empty();
   private SourcePosition lastPosition = SourcePosition.START;
   private int documents;
+  private Map<String, Set<KeyPath>> tagged = Map.of();
 
   public YamlTreeReader(List<String> lines, ParseContext context) {
     this.lines = lines;
     this.context = context;
+  }
+
+  /** Reads a file that can use these tags, and adds the paths that have one to its set. */
+  public YamlNode.Mapping read(Map<String, Set<KeyPath>> pathsByTag) {
+    tagged = pathsByTag;
+    return read();
   }
 
   public YamlNode.Mapping read() {
@@ -254,6 +263,11 @@ public final class YamlTreeReader {
           "remove it, and repeat the value where it is needed");
     }
     if (tag == null || (expandsAliases() && STANDARD_TAG.matcher(tag).matches())) {
+      return false;
+    }
+    Set<KeyPath> paths = tagged.get(tag);
+    if (paths != null) {
+      paths.add(currentPath());
       return false;
     }
     context.add(

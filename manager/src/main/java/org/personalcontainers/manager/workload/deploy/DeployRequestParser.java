@@ -20,6 +20,7 @@ import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
@@ -76,6 +77,7 @@ public record DeployRequestParser(
    * A valid, deployable stack revision.
    *
    * @param hostNames the host names that it serves over HTTPS
+   * @param ports as the file has them, before any fallback
    * @param files the documents that must be stored before the revision
    * @param generated the passwords that were generated for this revision
    */
@@ -84,6 +86,7 @@ public record DeployRequestParser(
       List<String> warnings,
       SortedSet<CertificateDomain> hostNames,
       List<ExternalReferences.Reference> externals,
+      List<ServicePort> ports,
       List<BindMapping> mounts,
       Map<DocumentName, String> files,
       SortedMap<VariableName, String> generated) {
@@ -159,6 +162,9 @@ public record DeployRequestParser(
                 .toList(),
             TraefikHostNames.of(file),
             ExternalReferences.of(file),
+            file.services().values().stream()
+                .flatMap(service -> service.resources().ports().stream())
+                .toList(),
             binds.mappings(placed.file()),
             largeFiles,
             passwords.generated());
@@ -248,6 +254,10 @@ public record DeployRequestParser(
             .ifPresent(value -> settingValues.put(setting.name(), markSecret(setting, value)));
       }
     }
+    supplied
+        .find(VariableName.DOMAINS)
+        .filter(_ -> specSettings.values().find(VariableName.DOMAINS).isEmpty())
+        .ifPresent(value -> settingValues.put(VariableName.DOMAINS, value));
     return new VariableValues(settingValues);
   }
 

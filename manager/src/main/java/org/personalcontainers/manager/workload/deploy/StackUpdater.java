@@ -54,6 +54,7 @@ import org.personalcontainers.manager.workload.check.ExternalResourceCheck;
 import org.personalcontainers.manager.workload.check.IngressStackCheck;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
 import org.personalcontainers.manager.workload.check.NetworkChangeWarnings;
+import org.personalcontainers.manager.workload.check.PublishedPortCheck;
 import org.personalcontainers.manager.workload.check.RetainedDataWarnings;
 import org.personalcontainers.manager.workload.check.TraefikNameCheck;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
@@ -130,6 +131,11 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             .withOverrides(updated);
     // The check can contact a registry that the file names, so the file is authorized first.
     validate(revision, apiRequest);
+    PublishedPortCheck.validate(
+        parsed.ports(),
+        currentRevision(),
+        new TraefikNameCheck(context.state(), StackRepository.of(context), name, List.of())
+            ::others);
     check.accept(revision);
     List<MountStorage> storage =
         new MountStorageView(context.planningInput(context.state()), name).of(revision);

@@ -281,7 +281,8 @@ public record StackRevision(
   }
 
   /**
-   * Returns only the values of the file's documented settings, which the user is prompted for once.
+   * Returns the values that later deployments keep: the file's documented settings, and the
+   * domains.
    */
   public VariableValues settingValues() {
     VariableValues values = values();
@@ -289,6 +290,9 @@ public record StackRevision(
     for (StackSetting setting : ComposeYaml.settings(text, values)) {
       values.find(setting.name()).ifPresent(value -> settingValues.put(setting.name(), value));
     }
+    values
+        .find(VariableName.DOMAINS)
+        .ifPresent(value -> settingValues.put(VariableName.DOMAINS, value));
     return new VariableValues(settingValues);
   }
 

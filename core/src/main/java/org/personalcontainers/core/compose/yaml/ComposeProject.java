@@ -1,0 +1,334 @@
+package org.personalcontainers.core.compose.yaml;
+
+import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.personalcontainers.core.compose.ContentHash;
+import org.personalcontainers.core.compose.EnvParseResult;
+import org.personalcontainers.core.compose.LocalFilePath;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.spec.tree.SourcePosition;
+import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+
+/**
+ * Merges a compose file with its override file, and with the files that it includes and extends.
+ * Variables are not replaced, so the result has no secret values.
+ */
+public final class ComposeProject {
+  private static final String INCLUDE = "include";
+  private static final List<String> SECTIONS =
+      List.of("services", "networks", "volumes", "configs", "secrets");
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\$|(\\$\\{?)([A-Za-z_]\\w{0,199})");
+
+  private final SourceReader reader;
+  private final SortedMap<VariableName, VariableValue> includedValues = new TreeMap<>();
+
+  /** Reads the files of a project. Paths start at its directory. */
+  public interface SourceReader {
+    /** Returns empty if the file does not exist. */
+    Optional<String> text(LocalFilePath path);
+  }
+
+  /**
+   * The merged file.
+   *
+   * @param values from the env files of included projects, under names that only these use
+   */
+  public record Merged(String text, VariableValues values) {}
+
+  /** A file cannot be merged. */
+  public static final class MergeException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final transient List<FileProblem> problems;
+
+    MergeException(List<FileProblem> problems) {
+      super(problems.getFirst().message());
+      this.problems = problems;
+    }
+
+    public List<FileProblem> problems() {
+      return problems;
+    }
+  }
+
+  private ComposeProject(SourceReader reader) {
+    this.reader = reader;
+  }
+
+  /** Returns empty if the file stands alone. Throws {@link MergeException}. */
+  public static Optional<Merged> merge(
+      LocalFilePath file,
+      String text,
+      Optional<LocalFilePath> override,
+      SourceReader reader,
+      VariableValues values) {
+    ComposeSource main = ComposeSource.parse(file, text);
+    boolean usesOthers =
+        main.root().child(INCLUDE).isPresent()
+            || main.root().children("services").stream()
+                .anyMatch(service -> service.descendant(ExtendsResolver.KEY, "file").isPresent());
+    if (override.isEmpty() && !usesOthers) {
+      return Optional.empty();
+    }
+    List<ComposeSource> files = new ArrayList<>(List.of(main.requireValid()));
+    override.ifPresent(
+        path -> files.add(ComposeSource.parse(path, reader.text(path).orElse("")).requireValid()));
+    ComposeProject project = new ComposeProject(reader);
+    String merged = ComposePrinter.printSource(project.load(files, ".", values, 0));
+    return Optional.of(new Merged(merged, new VariableValues(project.includedValues)));
+  }
+
+  /** Merges files whose relative paths start at the directory. */
+  private Mapping load(
+      List<ComposeSource> files, String directory, VariableValues values, int depth) {
+    Mapping merged = YamlTreeEdits.empty(SourcePosition.START);
+    for (ComposeSource file : files) {
+      Mapping own =
+          YamlTreeEdits.mapServices(
+              rebaser(file, directory, values)
+                  .configsAndSecrets(YamlTreeEdits.without(file.tree(), INCLUDE)),
+              (node, _) -> service(file, node, directory, values, 0));
+
+      for (ComposeNode include : includes(file)) {
+        own = add(own, include(file, include, directory, values, depth), file, include);
+      }
+      merged = file.mergeInto(merged, KeyPath.ROOT, withoutNulls(own));
+    }
+    return merged;
+  }
+
+  private static List<ComposeNode> includes(ComposeSource file) {
+    Optional<ComposeNode> include = file.root().child(INCLUDE);
+    if (include.filter(it -> it.tree() instanceof Mapping).isPresent()) {
+      throw file.reject(include.get(), "expected a list", "use include: [other.yml]");
+    }
+    return file.root().itemsAt(INCLUDE);
+  }
+
+  /** A name without a value must not replace the definition in an earlier file. */
+  private static Mapping withoutNulls(Mapping document) {
+    UnaryOperator<YamlNode> emptyIfNull =
+        value ->
+            YamlValueDescriptions.isNull(value) ? YamlTreeEdits.empty(value.position()) : value;
+    Mapping result = document;
+    for (String section : SECTIONS) {
+      if (document.at(section).map(emptyIfNull).orElse(null) instanceof Mapping all) {
+        result = YamlTreeEdits.with(result, section, YamlTreeEdits.mapValues(all, emptyIfNull));
+      }
+    }
+    return result;
+  }
+
+  private static PathRebaser rebaser(ComposeSource file, String directory, VariableValues values) {
+    return new PathRebaser(directory, node -> file.interpolate(node, values));
+  }
+
+  /** Returns a service with everything that it extends. */
+  private Mapping service(
+      ComposeSource file, ComposeNode node, String directory, VariableValues values, int depth) {
+    Mapping own =
+        rebaser(file, directory, values)
+            .service(YamlTreeEdits.without((Mapping) node.tree(), ExtendsResolver.KEY));
+    ComposeNode reference = node.child(ExtendsResolver.KEY).orElse(null);
+    if (reference == null) {
+      return own;
+    }
+    if (depth == ExtendsResolver.MAX_CHAIN) {
+      throw file.reject(
+          reference,
+          "the services extend each other in a cycle, or too deeply",
+          "remove one extends key");
+    }
+    Optional<ComposeSource> other =
+        reference.child("file").map(path -> read(file, path, directory, values));
+    ComposeSource source = other.orElse(file);
+    String name = file.interpolate(reference.child("service").orElse(reference), values);
+    ComposeNode parent =
+        source
+            .root()
+            .descendant("services", name)
+            .filter(it -> it.tree() instanceof Mapping)
+            .orElseThrow(
+                () ->
+                    file.reject(
+                        reference,
+                        source.path() + " has no service " + quoted(name),
+                        "name one of its services"));
+    Mapping inherited =
+        service(
+            source,
+            parent,
+            other.map(ComposeProject::directoryOf).orElse(directory),
+            values,
+            depth + 1);
+    return file.mergeInto(
+        other.map(it -> PathRebaser.withContext(inherited, directoryOf(it))).orElse(inherited),
+        node.path(),
+        own);
+  }
+
+  private static String directoryOf(ComposeSource file) {
+    return LocalFilePath.of(file.path() + "/..").value();
+  }
+
+  private static LocalFilePath path(
+      ComposeSource from, ComposeNode node, String directory, VariableValues values) {
+    try {
+      return LocalFilePath.of(PathRebaser.resolve(directory, from.interpolate(node, values)));
+    } catch (InvalidValueException invalid) {
+      throw from.reject(node, invalid.problem(), invalid.remedy());
+    }
+  }
+
+  private String text(ComposeSource from, ComposeNode node, LocalFilePath path) {
+    return reader
+        .text(path)
+        .orElseThrow(
+            () ->
+                from.reject(
+                    node, path.display() + " does not exist", "create it, or correct the path"));
+  }
+
+  private ComposeSource read(
+      ComposeSource from, ComposeNode node, String directory, VariableValues values) {
+    LocalFilePath path = path(from, node, directory, values);
+    return ComposeSource.parse(path, text(from, node, path)).requireValid();
+  }
+
+  private Mapping include(
+      ComposeSource from, ComposeNode node, String base, VariableValues values, int depth) {
+    List<ComposeSource> files =
+        node.child("path").orElse(node).items().stream()
+            .map(path -> read(from, path, base, values))
+            .toList();
+    if (files.isEmpty()) {
+      throw from.reject(node, "path is missing", "add path: FILE");
+    }
+    if (depth == ExtendsResolver.MAX_CHAIN) {
+      throw from.reject(
+          node, "the files include each other in a cycle, or too deeply", "remove one include");
+    }
+    String directory =
+        node.child("project_directory")
+            .map(it -> path(from, it, base, values).value())
+            .orElse(directoryOf(files.getFirst()));
+    VariableValues own = VariableValues.NONE;
+    for (ComposeNode envFile : node.itemsAt("env_file")) {
+      LocalFilePath path = path(from, envFile, base, values);
+      own = VariableValues.merge(variables(path, text(from, envFile, path), values), own);
+    }
+    if (node.child("env_file").isEmpty()) {
+      LocalFilePath path = LocalFilePath.of(directory + "/.env");
+      own = variables(path, reader.text(path).orElse(""), values);
+    }
+    Mapping included = load(files, directory, VariableValues.merge(values, own), depth + 1);
+    SortedMap<VariableName, VariableValue> defaults = new TreeMap<>(own.byName());
+    defaults.keySet().removeAll(values.byName().keySet());
+    return rename(
+        YamlTreeEdits.mapServices(
+            included,
+            (it, service) ->
+                PathRebaser.withContext(
+                    withExplicitVariables(it, service, defaults.keySet()), directory)),
+        defaults,
+        "_" + ContentHash.of(files.getFirst().path().value()).value().substring(0, 6));
+  }
+
+  /**
+   * Turns an environment entry without a value into a use of its variable, which can be renamed.
+   */
+  private static Mapping withExplicitVariables(
+      ComposeNode node, Mapping service, Set<VariableName> names) {
+    Mapping result = service;
+    for (VariableName name : names) {
+      boolean isBare =
+          node.descendant("environment", name.value())
+                  .filter(it -> YamlValueDescriptions.isNull(it.tree()))
+                  .isPresent()
+              || node.itemsAt("environment").stream().anyMatch(it -> it.hasText(name.value()));
+      if (isBare) {
+        result =
+            YamlTreeEdits.withSetting(
+                YamlTreeEdits.withoutSetting(result, "environment", name.value()),
+                "environment",
+                name.value(),
+                "${" + name + "}");
+      }
+    }
+    return result;
+  }
+
+  private static VariableValues variables(
+      LocalFilePath path, String text, VariableValues overrides) {
+    return switch (EnvFileParser.parse(
+        path.value(), text.getBytes(StandardCharsets.UTF_8), overrides)) {
+      case EnvParseResult.Parsed(VariableValues values) -> values;
+      case EnvParseResult.Invalid(var problems) -> throw new MergeException(problems);
+    };
+  }
+
+  /** Two included projects can have different values for one variable. */
+  private Mapping rename(
+      Mapping document, SortedMap<VariableName, VariableValue> defaults, String suffix) {
+    defaults.forEach((name, value) -> includedValues.put(new VariableName(name + suffix), value));
+    Function<MatchResult, String> renamed =
+        use ->
+            Matcher.quoteReplacement(
+                use.group()
+                    + (use.group(2) != null && defaults.containsKey(new VariableName(use.group(2)))
+                        ? suffix
+                        : ""));
+    return YamlTreeEdits.mapScalars(
+        document,
+        it ->
+            new YamlNode.Scalar(
+                it.position(), VARIABLE.matcher(it.text()).replaceAll(renamed), it.style()));
+  }
+
+  private static Mapping add(
+      Mapping document, Mapping included, ComposeSource file, ComposeNode include) {
+    Mapping result = withoutNulls(document);
+    for (String section : SECTIONS) {
+      for (YamlNode.Entry entry :
+          YamlTreeEdits.child(included, section).map(Mapping::entries).orElse(List.of())) {
+        if (result
+            .at(section, entry.key())
+            .filter(old -> !print(old).equals(print(entry.value())))
+            .isPresent()) {
+          throw file.reject(
+              include,
+              "the included file defines %s.%s too, with other settings"
+                  .formatted(section, entry.key()),
+              "rename one of them, or put the changes in an override file");
+        }
+        result =
+            YamlTreeEdits.update(
+                result, section, all -> YamlTreeEdits.with(all, entry.key(), entry.value()));
+      }
+    }
+    return result;
+  }
+
+  private static String print(YamlNode value) {
+    return ComposePrinter.printSource(
+        YamlTreeEdits.with(YamlTreeEdits.empty(value.position()), "value", value));
+  }
+}
