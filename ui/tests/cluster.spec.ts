@@ -486,6 +486,8 @@ test("shows a finding while a node has no power", async ({ page }) => {
     await link(page, "Nodes").click();
     await link(page, second).click();
     await checkScreen(page, "node-degraded");
+    // Booting a node changes the host's network, and Chromium then aborts a download of the charts' code.
+    await expect(page.locator(".charts .card:not(:has(canvas))")).toHaveCount(0);
     await link(page, "Overview").click();
   } finally {
     lab("boot", second);

@@ -55,13 +55,17 @@ export const test = base.extend<{ noErrors: void }>({
   noErrors: [
     async ({ page }, use) => {
       const errors: string[] = [];
+      const failedRequests: string[] = [];
+      page.on("requestfailed", (request) =>
+        failedRequests.push(`${request.url()}: ${request.failure()?.errorText}`),
+      );
       page.on("pageerror", (error) => errors.push(String(error.stack)));
       page.on(
         "console",
         (message) => /Content.Security.Policy/.test(message.text()) && errors.push(message.text()),
       );
       await use();
-      expect(errors).toEqual([]);
+      expect(errors, `failed requests: ${failedRequests.slice(-20).join(", ")}`).toEqual([]);
     },
     { auto: true },
   ],
