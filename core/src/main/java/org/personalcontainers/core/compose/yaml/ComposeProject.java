@@ -73,7 +73,7 @@ public final class ComposeProject {
     this.reader = reader;
   }
 
-  /** Returns empty if the file stands alone. Throws {@link MergeException}. */
+  /** Returns empty if the file uses no other one. Throws {@link MergeException}. */
   public static Optional<Merged> merge(
       LocalFilePath file,
       String text,
