@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -68,7 +68,7 @@ final class ReconcilerRuntimeTest implements ReconcileListener {
 
   private final BlockingQueue<StepRequest.Known> stepRequests = new ArrayBlockingQueue<>(1_000);
   private final BlockingQueue<Object> events = new ArrayBlockingQueue<>(1_000);
-  private final Set<String> revokedKeys = new ConcurrentSkipListSet<>();
+  private final Set<String> revokedKeys = new CopyOnWriteArraySet<>();
   private final InMemoryRaftGroup group = new InMemoryRaftGroup();
   private final InMemoryRaftGroup.InMemoryStore store =
       group.bootstrap(
