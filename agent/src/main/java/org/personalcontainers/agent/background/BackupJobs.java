@@ -60,15 +60,19 @@ final class BackupJobs {
 set -e; find "$0" -type f,d -exec sync {} +; mkdir -p "$(dirname "$1")"
 """;
 
+  /** Bricks ignore the sync of a directory. That of a new file also commits the earlier rename. */
+  private static final String SYNC_RENAME = "echo > \"$0\"; sync \"$0\"";
+
   private static final String PLACE_FILE =
       PREPARE_PLACE
           +
 """
 if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s "$2"; else mv -T "$0" "$1"; fi
-""";
+"""
+          + SYNC_RENAME;
 
   private static final String REPLACE_FILE =
-      PREPARE_PLACE + "rm -f \"$1\"-wal \"$1\"-shm; mv -T \"$0\" \"$1\"";
+      PREPARE_PLACE + "rm -f \"$1\"-wal \"$1\"-shm; mv -T \"$0\" \"$1\"; " + SYNC_RENAME;
 
   private final JobContext context;
   private final JobId id;

@@ -94,7 +94,13 @@ final class FileUpload {
   /** FUSE does not pass the synchronization of a whole file system on to the bricks. */
   private static final String SYNC_FILES =
       """
-      find "$source" -type f,d -exec sync {} +
+      find "$source" -type f -exec sync {} +
+      """;
+
+  /** Bricks ignore the sync of a directory. That of a new file also commits the earlier renames. */
+  private static final String SYNC_RENAMES =
+      """
+      echo > "$stage/moved"; sync "$stage/moved"
       """;
 
   private static final String SYNC_FILE_SYSTEM =
@@ -107,13 +113,11 @@ final class FileUpload {
       """
       if [ -d "$path" ] && [ -d "$source" ]; then
         cp --archive --link --force -T "$source" "$path"
-        [ -z "$shared" ] || (cd "$source"; find . -type d -print0) | (cd "$path"; xargs -0 sync)
       elif [ -d "$path" ]; then
         fail "a file cannot replace a directory"
       else
         mv -T "$source" "$path"
       fi
-      sync "${path%/*}"
       """;
 
   private final MountedPath target;
@@ -195,8 +199,8 @@ final class FileUpload {
     return (entry.isPresent() ? SELECT_ENTRY : SELECT_FILE)
         + (place.isSingleFile() ? REQUIRE_FILE : "")
         + (isShared
-            ? SYNC_FILES + "shared=1\n" + MOVE
-            : SYNC_FILE_SYSTEM + "shared=\n" + MOVE + SYNC_FILE_SYSTEM);
+            ? SYNC_FILES + MOVE + SYNC_RENAMES
+            : SYNC_FILE_SYSTEM + MOVE + SYNC_FILE_SYSTEM);
   }
 
   private void execute(String script) throws IOException, InterruptedException {
