@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ByteSizes;
@@ -27,6 +28,8 @@ import org.personalcontainers.core.process.CommandRunner;
  */
 public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, Long> progress) {
   /** Gluster copies a file before the command returns. */
+  private static final int HEAL_ATTEMPTS = 10;
+
   private static final Duration TIMEOUT = Duration.ofDays(1);
 
   /** Stays free for the brick, which is usually on the same disk. */
@@ -147,7 +150,7 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
           file.byName()
               ? file.path().bytes()
               : ("gfid:" + file.gfid()).getBytes(StandardCharsets.US_ASCII);
-      switch (RawPaths.run(runner, TIMEOUT, command, List.of(name))) {
+      switch (heal(command, name)) {
         case CommandRunner.Exited(int exit, String out, _) when isResolved(exit, out) -> {}
         case CommandRunner.Exited(_, String out, String err) ->
             throw new IOException(
@@ -158,6 +161,19 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
       progress.accept(++done, (long) job.files().size());
     }
     return "";
+  }
+
+  /** Gluster also reports a lost connection while its self-heal daemon has locked the file. */
+  private CommandRunner.Result heal(List<String> command, byte[] name) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      CommandRunner.Result result = RawPaths.run(runner, TIMEOUT, command, List.of(name));
+      if (attempt == HEAL_ATTEMPTS
+          || !(result instanceof CommandRunner.Exited(_, String out, String err))
+          || !(out + err).contains("Transport endpoint is not connected")) {
+        return result;
+      }
+      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+    }
   }
 
   private static boolean isResolved(int exit, String output) {
