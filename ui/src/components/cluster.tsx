@@ -4,7 +4,8 @@ import { samples, stacks, status } from "../api/live";
 import { refresh, useQuery } from "../api/useQuery";
 import { bytes, duration, pcctl, percent, printable, sentence } from "../format";
 import { ActionButton } from "./actions";
-import { AppLinks, Card, Empty, Meter, Remedy, State, Table, Tag, Time, TONE_ICONS, toneOf } from "./basics";
+import { AppLinks, Card, Empty, Meter, State, Table, Tag, Time, TONE_ICONS, toneOf } from "./basics";
+import { FindingRemedy } from "./remedies";
 import { nodeMetrics, Sparkline } from "./usage";
 
 type Node = Schemas["ClusterStatus.Node"];
@@ -42,32 +43,12 @@ export function Subject({ subject: { kind, name } }: { subject: Schemas["EventSu
   return PAGES[kind] ? <a href={PAGES[kind](encodeURIComponent(name))}>{text}</a> : <span>{text}</span>;
 }
 
-/** The pages that can do what the remedies of findings suggest, by the start of their codes. */
-const REMEDY_PAGES: [codes: RegExp, name: string, href: string][] = [
-  [/^(backup|restore)-/, "Backups", "/backups"],
-  [/^(updates|reboot|replicas|mixed)-/, "Maintenance", "/maintenance"],
-  [/^(volume|heal|brick|block|database)-/, "Storage", "/storage"],
-  [/^(vip|dynamic|dns-record)-/, "Nodes", "/nodes"],
-  [/^certificate-/, "Certificates", "/settings/certificates"],
-  [/^alert-/, "Alerts", "/events"],
-  [/^configuration-/, "cluster.yml", "/settings"],
-];
-
-function RemedyLink({ code, subjects }: { code: string; subjects: Schemas["EventSubject"][] }) {
-  const stack = subjects.find(({ kind }) => kind === "stack")?.name;
-  const [, name, href] = REMEDY_PAGES.find(([codes]) => codes.test(code)) ?? [
-    ,
-    stack,
-    `/stacks/${stack}${code === "job-failed" ? "/jobs" : ""}`,
-  ];
-  return name && href !== location.pathname ? <a href={href}>Open {name}</a> : null;
-}
-
 export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
   if (!findings.length) return null;
   return (
     <ul class="items" aria-label="Findings">
-      {findings.map(({ code, severity, subject, since, message, remedy, confirmed, affected }) => {
+      {findings.map((finding) => {
+        const { code, severity, subject, since, message, confirmed } = finding;
         const Icon = TONE_ICONS[toneOf(severity)];
         return (
           <li>
@@ -76,8 +57,7 @@ export function Findings({ findings }: { findings: Schemas["Finding"][] }) {
             </span>
             <div class="grow column tight">
               <strong>{sentence(printable(message))}</strong>
-              {remedy && <Remedy text={remedy} />}
-              <RemedyLink code={code} subjects={[subject, ...affected]} />
+              <FindingRemedy finding={finding} />
               <small class="row">
                 <Tag>{code.toUpperCase().replaceAll("-", "_")}</Tag>
                 {!confirmed && <Tag>unconfirmed</Tag>}
