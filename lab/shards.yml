@@ -161,6 +161,9 @@ upgrades:
 files:
   - StackCopyOnNodesTest
 
+import:
+  - ImportOnNodesTest
+
 own-code:
   - OwnCodeOnNodesTest
 

@@ -43,6 +43,7 @@ jobs:
           - reboots
           - upgrades
           - files
+          - import
           - own-code
           - drills-restarts
           - drills-managers

@@ -258,6 +258,26 @@ test("plans a catalogue stack from its generated form", async ({ page }) => {
   await expect(dialog(page)).not.toContainText(PASSWORD);
 });
 
+test("plans a domain and the storage of an unchanged compose file", async ({ page }) => {
+  await logIn(page);
+  await visit(page, "/deploy/compose");
+  await page.getByLabel("Stack name").fill("photos");
+  await page
+    .getByRole("textbox", { name: "Compose file" })
+    .fill(
+      `services:\n  web:\n    image: ${setting("PC_IMAGE")}\n    ports: ["80:9898"]\n    volumes: [./data:/data, ./media:/media]\n`,
+    );
+  await page.getByRole("textbox", { name: "Domain" }).fill("photos.lab.test");
+  await page.getByText("Choose storage").click();
+  await page.getByRole("textbox", { name: "Storage" }).fill("./media=shared");
+  await button(page, "Show plan").click();
+
+  await expect(dialog(page).getByRole("row", { name: /web:\/data/ })).toContainText("Block volume");
+  await expect(dialog(page).getByRole("row", { name: /web:\/media/ })).toContainText("Cluster volume");
+  await expect(dialog(page).getByRole("row", { name: /^https:\/\/photos.lab.test/ })).toContainText("Yes");
+  await checkScreen(page, "compose-plan");
+});
+
 test("edits cluster.yml with an error and then without", async ({ page }) => {
   await logIn(page);
   await link(page, "Settings").click();

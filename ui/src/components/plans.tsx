@@ -46,6 +46,34 @@ const STORAGE_KINDS: Record<Schemas["MountStorage"]["kind"], string> = {
   temporary: "Temporary",
 };
 
+const FAILOVER: Record<Schemas["DeploymentSummary"]["failover"], string> = {
+  yes: "Yes",
+  "too-few-nodes": "No, that needs three managers",
+  "local-data": "No, it has data on only one node",
+  constraint: "No, a placement constraint allows only one node",
+  unknown: "Only if every node has its external data",
+};
+
+const BACKUP: Record<Schemas["DeploymentSummary"]["backup"], string> = {
+  all: "Yes",
+  part: "In part",
+  none: "No",
+  off: "No, backups are not set up or are paused",
+  "no-data": "It has no data",
+};
+
+const Summary = ({ urls, ports, failover, backup }: Schemas["DeploymentSummary"]) => (
+  <Table
+    rows={[{}]}
+    columns={{
+      "Reachable at": () =>
+        printable([...urls, ...ports.map((port) => `port ${port}`)].join(", ") || "No address"),
+      "Fails over": () => FAILOVER[failover],
+      "Backed up": () => BACKUP[backup],
+    }}
+  />
+);
+
 function StackPlan({ result }: { result: StackResult }) {
   return (
     <>
@@ -95,6 +123,7 @@ function StackPlan({ result }: { result: StackResult }) {
           <Diff text={result.diff} />
         </details>
       )}
+      {result.summary && <Summary {...result.summary} />}
     </>
   );
 }

@@ -385,7 +385,12 @@ export function StoragePage() {
                 Stack: ({ stack }) => (stack ? <a href={`/stacks/${stack}`}>{stack}</a> : "–"),
                 Size: ({ sizeBytes }) => (sizeBytes === undefined ? "–" : bytes(sizeBytes)),
                 Used: ({ usedPercent }) => (usedPercent === undefined ? "–" : `${usedPercent}%`),
-                Limit: ({ limitBytes }) => (limitBytes === undefined ? "–" : bytes(limitBytes)),
+                Growth: ({ sizeBytes, limitBytes }) =>
+                  limitBytes === undefined
+                    ? "–"
+                    : (sizeBytes ?? 0) < limitBytes
+                      ? `Grows to ${bytes(limitBytes)}`
+                      : "At its limit",
                 Copies: (volume) => (
                   <span class="row">
                     {volume.onlineCopies}/{volume.copies}

@@ -21,6 +21,16 @@ const DOMAIN: Field = {
   hint: "Serves the app over HTTPS without labels in the file. If it has several ports, use HOST=SERVICE:PORT.",
 };
 
+const STORAGE = "PCCTL_STORAGE";
+
+const STORAGE_FIELD: Field = {
+  name: "storage",
+  label: "Storage",
+  type: "textarea",
+  placeholder: "./media=shared",
+  hint: "One SOURCE=KIND on each line. The kinds are auto, block, shared, local and external. Existing data keeps its kind.",
+};
+
 const NAME: Field = { name: "name", label: "Stack name", required: true, placeholder: "blog" };
 
 /** Creates a stack, or changes the compose file of a deployed one. */
@@ -40,6 +50,13 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
   const deployedDomains = deployed?.settings[DOMAINS] ?? "";
   const domains = (values.domains ?? deployedDomains).split(/[\s,]+/).filter(Boolean);
   const changesDomains = domains.join(",") !== deployedDomains;
+  const deployedStorage = (deployed?.settings[STORAGE] ?? "").replace(/(=[a-z]+),/g, "$1\n");
+  const storage = (values.storage ?? deployedStorage)
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(Boolean)
+    .map((line) => (line.includes("=") ? line : `${line}=auto`));
+  const changesStorage = storage.join("\n") !== deployedStorage;
   const deploy: Action = {
     title: `Deploy ${stack}`,
     confirm: "Deploy",
@@ -49,6 +66,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
         stack,
         values.variables && "--env-file=.env",
         changesDomains && `--domain=${domains.join(",") || "none"}`,
+        ...storage.map((choice) => changesStorage && `--storage=${choice}`),
       ),
     commandNote:
       deployed &&
@@ -59,7 +77,11 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
         params: { path: { stack: stack || "unnamed" }, query },
         body: {
           text,
-          values: { ...keyValues(values.variables), ...(changesDomains && { [DOMAINS]: domains.join(",") }) },
+          values: {
+            ...keyValues(values.variables),
+            ...(changesDomains && { [DOMAINS]: domains.join(",") }),
+            ...(changesStorage && { [STORAGE]: storage.join(",") }),
+          },
           baseRevision: revision || undefined,
         },
       }),
@@ -76,6 +98,14 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     >
       {!deployed && <Fields fields={[NAME]} values={values} onChange={setValues} />}
       <Fields fields={[DOMAIN]} values={{ domains: deployedDomains, ...values }} onChange={setValues} />
+      <details>
+        <summary>Choose storage</summary>
+        <Fields
+          fields={[STORAGE_FIELD]}
+          values={{ storage: deployedStorage, ...values }}
+          onChange={setValues}
+        />
+      </details>
       <details>
         <summary>Set variables</summary>
         <Fields fields={[variables]} values={values} onChange={setValues} />

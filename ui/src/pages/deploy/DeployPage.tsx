@@ -35,6 +35,10 @@ export function DeployPage({ tab = "image", entry }: { tab?: string; entry?: str
       ) : tab === "compose" ? (
         <Card>
           <ComposeForm />
+          <p class="muted">
+            To move an app with its data from a Docker Compose host, run{" "}
+            <code>pcctl stack import USER@HOST:DIRECTORY</code>.
+          </p>
         </Card>
       ) : (
         <AppForm />

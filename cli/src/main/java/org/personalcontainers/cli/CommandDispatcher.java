@@ -22,6 +22,7 @@ import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.declaration.CommandTreeEntry;
 import org.personalcontainers.cli.declaration.Subcommand;
 import org.personalcontainers.cli.image.ImageCommands;
+import org.personalcontainers.cli.imports.ImportCommand;
 import org.personalcontainers.cli.network.NetworkCommands;
 import org.personalcontainers.cli.node.NodeCommands;
 import org.personalcontainers.cli.operation.OperationCommands;
@@ -53,7 +54,15 @@ record CommandDispatcher(CliConsole console) {
         new Subcommand<>("network", "Manage networks", NetworkCommands::group),
         new Subcommand<>("volume", "Manage volumes", VolumeCommands::group),
         new Subcommand<>("backup", "Make, test and restore backups", BackupCommands::group),
-        new Subcommand<>("stack", "Manage stacks", StackCommands::group),
+        new Subcommand<>(
+            "stack",
+            "Manage stacks",
+            () ->
+                StackCommands.group()
+                    .add(
+                        "import",
+                        "Move an app with its data from a Docker Compose host",
+                        ImportCommand::command)),
         new Subcommand<>("app", "Manage single-image apps", AppCommands::group),
         new Subcommand<>("secret", "Manage secrets", SecretCommands::group),
         new Subcommand<>("image", "Push your own images to the nodes", ImageCommands::group),

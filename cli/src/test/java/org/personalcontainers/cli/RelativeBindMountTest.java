@@ -85,7 +85,7 @@ final class RelativeBindMountTest extends ShopStackFixture {
     CliResult result =
         deploy(
             "'./html:/h', './app.conf:/c', './acme.json:/a', './state.db:/s:rw', '~/music:/m',"
-                + " '../up:/u'",
+                + " '../up:/u:ro'",
             "--dry-run");
 
     assertEquals(
@@ -110,6 +110,10 @@ final class RelativeBindMountTest extends ShopStackFixture {
         web      /s    Shared   /opt/docker/services/shop/state.db     Yes
         web      /m    Shared   /opt/docker/services/shop/_home/music  Yes
         web      /u    Shared   /opt/docker/services/shop/_parent/up   Yes
+
+        Reachable at:  No address. To add one, use --domain HOST
+        Fails over:    Yes
+        Backed up:     No, backups are not set up or are paused. See pcctl backup init --help
         """,
         result.out(),
         result.err());
@@ -123,7 +127,7 @@ final class RelativeBindMountTest extends ShopStackFixture {
 
     CliResult result =
         deploy(
-            "'./a:/a:ro', {type: bind, source: 'b c', target: /b}, './run.sh:/run.sh'",
+            "'./a:/a:ro', {type: bind, source: 'b c', target: /b, read_only: true}, './run.sh:/run.sh'",
             "--no-wait");
 
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());

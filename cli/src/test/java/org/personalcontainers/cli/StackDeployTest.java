@@ -40,7 +40,17 @@ final class StackDeployTest extends ShopStackFixture {
     CliResult result = fixture.run("stack", "deploy", shop(), "--dry-run");
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
     assertEquals(
-        "SERVICE  CHANGE\nweb      Create\n\nChanges to service web:\n  + image: shop:1\n",
+        """
+        SERVICE  CHANGE
+        web      Create
+
+        Changes to service web:
+          + image: shop:1
+
+        Reachable at:  No address. To add one, use --domain HOST
+        Fails over:    Yes
+        Backed up:     It has no data
+        """,
         result.out());
     assertEquals(Optional.empty(), desiredStack());
   }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.core.operation.DataLocation;
@@ -19,6 +20,9 @@ import org.personalcontainers.core.spec.HostPath;
  * @param timeout how long a file system may take to respond
  */
 public record DataDirectories(CommandRunner runner, DockerApiClient docker, Duration timeout) {
+  private static final String CREATE_DIRECTORY = "mkdir -p \"$0\"";
+  private static final String CREATE_FILE = "mkdir -p \"${0%/*}\"; [ -e \"$0\" ] || : > \"$0\"";
+
   /** Throws unless the file system that holds the directory is mounted. It can be missing. */
   public Path of(DataLocation location) throws IOException {
     return switch (location) {
@@ -41,6 +45,26 @@ public record DataDirectories(CommandRunner runner, DockerApiClient docker, Dura
         yield realPath(mount, path);
       }
     };
+  }
+
+  /** Creates the volume, the directory or the empty file unless it exists. */
+  public void create(DataLocation location, boolean isFile) throws IOException {
+    Path path = of(location);
+    List<String> command =
+        switch (location) {
+          case DataLocation.Block _ -> List.of();
+          case DataLocation.Local local -> List.of("docker", "volume", "create", local.name());
+          case DataLocation.Shared _ ->
+              List.of(
+                  Sandbox.writing(
+                          DataJobs.nearestExisting(Objects.requireNonNull(path.getParent())))
+                      .command(
+                          "sh", "-ec", isFile ? CREATE_FILE : CREATE_DIRECTORY, path.toString()));
+        };
+    if (!command.isEmpty()
+        && !(runner.run(timeout, command) instanceof Exited(int code, _, _) && code == 0)) {
+      throw new IOException("cannot create " + location.description());
+    }
   }
 
   /** Resolves only the links that lead to the mount point, which an administrator has made. */

@@ -145,15 +145,8 @@ final class DataJobs {
 
   /** Returns the directory, which exists afterwards. */
   Path create(DataLocation location) throws IOException {
-    if (location instanceof DataLocation.Local local) {
-      context.run("docker", "volume", "create", local.name());
-    }
+    directories.create(location, false);
     Path directory = directory(location);
-    if (location instanceof DataLocation.Shared) {
-      context.run(
-          Sandbox.writing(directoryOf(nearestExisting(directory)))
-              .command("mkdir", "-p", directory.toString()));
-    }
     requireDirectory(directory);
     return directory;
   }

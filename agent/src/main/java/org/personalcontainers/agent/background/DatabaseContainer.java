@@ -3,9 +3,7 @@ package org.personalcontainers.agent.background;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +21,7 @@ import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.system.JobFiles;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.DatabaseEngine;
+import org.personalcontainers.core.compose.DatabaseScripts;
 import org.personalcontainers.core.compose.yaml.DatabaseDefaults;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.JobId;
@@ -59,22 +57,11 @@ record DatabaseContainer(
       SortedMap<String, String> files) {}
 
   /** Returns the command that runs an action of database.sh in a container. */
-  static List<String> command(String container, DatabaseEngine engine, String action)
-      throws IOException {
-    try (InputStream in =
-        Objects.requireNonNull(DatabaseContainer.class.getResourceAsStream("database.sh"))) {
-      String script = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return List.of(
-          "docker",
-          "exec",
-          "-i",
-          container,
-          "sh",
-          "-c",
-          script,
-          "sh",
-          engine.keyword() + "_" + action);
-    }
+  static List<String> command(String container, DatabaseEngine engine, String action) {
+    return Stream.concat(
+            Stream.of("docker", "exec", "-i", container),
+            DatabaseScripts.action(engine, action).stream())
+        .toList();
   }
 
   /** The command of a custom entrypoint is dropped with it, and so is MongoDB's replica set. */

@@ -2,7 +2,6 @@ package org.personalcontainers.agent.background;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -400,14 +399,10 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
   }
 
   private boolean succeeds(String container, DatabaseEngine engine, String action) {
-    try {
-      return context
-                  .runner()
-                  .run(CONTAINER_TIMEOUT, DatabaseContainer.command(container, engine, action))
-              instanceof CommandRunner.Exited(int code, _, _)
-          && code == 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return context
+                .runner()
+                .run(CONTAINER_TIMEOUT, DatabaseContainer.command(container, engine, action))
+            instanceof CommandRunner.Exited(int code, _, _)
+        && code == 0;
   }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.personalcontainers.agent.background.Sandbox;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.transport.http.AgentErrorException;
@@ -68,31 +68,36 @@ final class FileScript implements AutoCloseable {
     }
 
     FileScript reading(String script, BooleanSupplier isLate) throws IOException {
-      return new FileScript(Sandbox.reading(root), this, script, "", isLate);
+      return new FileScript(command(Sandbox.reading(root), script, ""), isDetached, isLate);
     }
 
     FileScript writing(String script, String argument, BooleanSupplier isLate) throws IOException {
-      return new FileScript(Sandbox.writing(root), this, script, argument, isLate);
+      return new FileScript(command(Sandbox.writing(root), script, argument), isDetached, isLate);
+    }
+
+    /** Runs a script that writes, and throws unless it succeeds. */
+    void run(String script, String argument, BooleanSupplier isLate)
+        throws IOException, InterruptedException {
+      try (FileScript running = writing(script, argument, isLate)) {
+        running.await();
+      }
+    }
+
+    private List<String> command(Sandbox sandbox, String script, String argument) {
+      String[] command =
+          sandbox.command(
+              "sh", "-ec", PROLOGUE + script, root.toString(), encode(path), encode(argument));
+      return Stream.concat(LIMITS.stream(), Stream.of(command)).toList();
     }
   }
 
-  private FileScript(
-      Sandbox sandbox, Place place, String script, String argument, BooleanSupplier isLate)
+  /** Runs a command without a sandbox. It must not touch the files of the mount itself. */
+  FileScript(List<String> command, BooleanSupplier isDetached, BooleanSupplier isLate)
       throws IOException {
-    List<String> command = new ArrayList<>(LIMITS);
-    command.addAll(
-        List.of(
-            sandbox.command(
-                "sh",
-                "-ec",
-                PROLOGUE + script,
-                place.root().toString(),
-                encode(place.path()),
-                encode(argument))));
     process = new ProcessBuilder(command).start();
     errors = new FutureTask<>(this::readErrors);
     Thread.ofPlatform().name("file-errors").daemon().start(errors);
-    Thread.startVirtualThread(() -> watch(place.isDetached(), isLate));
+    Thread.startVirtualThread(() -> watch(isDetached, isLate));
   }
 
   /** Returns a condition that holds once the time has passed. */

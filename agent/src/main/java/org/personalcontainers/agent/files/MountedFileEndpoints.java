@@ -21,6 +21,7 @@ import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.FileListing;
 import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.ImportMessages;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.operation.DataLocation;
@@ -94,6 +95,12 @@ public final class MountedFileEndpoints {
       AgentRoute.of(AgentEndpoints.DELETE_FILE, (_, target) -> delete(target)),
       AgentRoute.of(
           AgentEndpoints.BEGIN_FILE_UPLOAD, (request, upload) -> begin(id(request), upload)),
+      AgentRoute.of(
+          AgentEndpoints.BEGIN_IMPORT_UPLOAD,
+          (request, upload) -> beginImport(id(request), upload)),
+      AgentRoute.of(
+          AgentEndpoints.READ_IMPORT_UPLOAD,
+          request -> upload(request, request.require(ApiParameters.STACK)).read()),
       AgentRoute.of(
           AgentEndpoints.WRITE_FILE_UPLOAD,
           request ->
@@ -200,23 +207,58 @@ public final class MountedFileEndpoints {
   }
 
   private NoBody begin(UUID id, MountedPath.Upload request) throws IOException {
+    MountedPath target = request.target();
+    FileScript.Place place = place(target);
+    requireSpace(target, place, request.request().bytes());
+    return start(
+        id, target, new StagingReceiver(id, place, isShared(target), request.request().entry()));
+  }
+
+  /** An interrupted attempt must not write after this one. */
+  private NoBody beginImport(UUID id, MountedPath.Import request)
+      throws IOException, InterruptedException {
+    MountedPath target = request.target();
+    ImportMessages.Copy copy = request.request();
+    for (FileUpload earlier : uploads.values()) {
+      if (earlier.target().equals(target)) {
+        earlier.cancel();
+      }
+    }
+    directories.create(target.location(), copy.isFile());
+    FileScript.Place place = place(target);
+    requireSpace(target, place, copy.bytes());
+    return start(
+        id,
+        target,
+        copy.dump()
+            .<UploadReceiver>map(dump -> new DumpReceiver(place, isShared(target), dump))
+            .orElseGet(() -> new RsyncReceiver(place, isShared(target), copy.verifies())));
+  }
+
+  private static boolean isShared(MountedPath target) {
+    return target.location() instanceof DataLocation.Shared;
+  }
+
+  private static void requireSpace(MountedPath target, FileScript.Place place, long bytes)
+      throws IOException {
+    long reserve = target.location() instanceof DataLocation.Block ? 0 : DataUsage.RESERVE_BYTES;
+    long free = Math.max(0, Files.getFileStore(place.root()).getUsableSpace() - reserve);
+    if (bytes > free) {
+      throw new AgentErrorException(
+          ErrorCode.CONFLICT,
+          "the files need %s, but %s are free"
+              .formatted(ByteSizes.format(bytes), ByteSizes.format(free)));
+    }
+  }
+
+  private NoBody start(UUID id, MountedPath target, UploadReceiver receiver) throws IOException {
     uploads.values().removeIf(FileUpload::isExpired);
-    StackName stack = request.target().stack();
+    StackName stack = target.stack();
     if (uploads.values().stream().filter(it -> it.target().stack().equals(stack)).count()
         >= MAX_UPLOADS_PER_STACK) {
       throw new AgentErrorException(ErrorCode.RATE_LIMITED, "too many uploads in the last minute");
     }
-    FileScript.Place place = place(request.target());
-    long reserve =
-        request.target().location() instanceof DataLocation.Block ? 0 : DataUsage.RESERVE_BYTES;
-    long free = Math.max(0, Files.getFileStore(place.root()).getUsableSpace() - reserve);
-    if (request.request().bytes() > free) {
-      throw new AgentErrorException(
-          ErrorCode.CONFLICT,
-          "the files need %s, but %s are free"
-              .formatted(ByteSizes.format(request.request().bytes()), ByteSizes.format(free)));
-    }
-    FileUpload upload = new FileUpload(id, request.target(), place, request.request().entry());
+    FileUpload upload = new FileUpload(target, receiver);
     Slot slot = acquire(stack);
     uploads.put(id, upload);
     Thread.ofPlatform()

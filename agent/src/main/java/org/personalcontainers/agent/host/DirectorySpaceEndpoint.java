@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.Optional;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.transport.agent.AgentEndpoints;
@@ -31,7 +32,10 @@ public record DirectorySpaceEndpoint() {
     }
     SizeCounter counter = new SizeCounter(System.nanoTime() + limit.toNanos());
     Files.walkFileTree(directory, counter);
-    return new DirectorySpace(counter.bytes, Files.getFileStore(existing).getUsableSpace());
+    return new DirectorySpace(
+        counter.bytes,
+        Files.getFileStore(existing).getUsableSpace(),
+        Optional.of(existing.equals(directory)));
   }
 
   private static final class SizeCounter extends SimpleFileVisitor<Path> {

@@ -10,9 +10,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.FileTransfers;
 
 /** Sends a local file or directory to a mount, as a tar archive in chunks. */
@@ -33,10 +31,14 @@ record ArchiveUpload(RemotePath target) {
             new LocalTar(
                 target.cli().console(), "-c", "-f", "-", "-C", parent.toString(), "./" + entry)) {
       var request = new FileTransfers.UploadRequest(Optional.of(entry), space.bytes());
-      send(
-          target.cli().send(target.call(ApiEndpoints.BEGIN_FILE_UPLOAD).withBody(request)),
-          tar,
-          new CopyProgress(target.cli(), space.bytes()));
+      UploadSender sender =
+          new UploadSender(
+              target,
+              target.cli().send(target.call(ApiEndpoints.BEGIN_FILE_UPLOAD).withBody(request)),
+              new CopyProgress(target.cli(), space.bytes()));
+      long size = sender.send(tar.output());
+      tar.await();
+      sender.finish(size);
     }
     return space.bytes();
   }
@@ -58,34 +60,5 @@ record ArchiveUpload(RemotePath target) {
           }
         });
     return new FileTransfers.Space(sizes.getSum(), sizes.getCount());
-  }
-
-  private void send(FileTransfers.Upload upload, LocalTar tar, CopyProgress progress)
-      throws IOException {
-    long sent = 0;
-    for (byte[] chunk; (chunk = tar.output().readNBytes(FileTransfers.CHUNK_BYTES)).length > 0; ) {
-      var call =
-          at(ApiEndpoints.WRITE_FILE_UPLOAD.with(ApiParameters.STACK, target.stack()), upload, sent)
-              .withBody(chunk);
-      long end = sent + chunk.length;
-      // The node waits for some seconds before it declines a chunk.
-      while (sent < end) {
-        sent = target.cli().send(call).received();
-        progress.show(sent);
-      }
-    }
-    tar.await();
-    var finish = at(target.call(ApiEndpoints.FINISH_FILE_UPLOAD), upload, sent);
-    do {
-      progress.show("Writing the files to the disk");
-    } while (!target.cli().send(finish).done());
-    progress.clear();
-  }
-
-  private static <Q, R> ApiCall<Q, R> at(
-      ApiCall<Q, R> call, FileTransfers.Upload upload, long offset) {
-    return call.with(ApiParameters.NODE, upload.node())
-        .with(ApiParameters.UPLOAD, upload.id())
-        .with(ApiParameters.OFFSET, offset);
   }
 }

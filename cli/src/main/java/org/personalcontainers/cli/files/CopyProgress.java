@@ -8,7 +8,7 @@ import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.core.api.ByteSizes;
 
 /** Shows the progress of a copy on a terminal. */
-final class CopyProgress {
+public final class CopyProgress {
   private static final int WIDTH = 30;
   private static final long INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -21,7 +21,7 @@ final class CopyProgress {
    *
    * @param total the expected number of bytes, or 0 if it is unknown
    */
-  CopyProgress(Invocation cli, long total) {
+  public CopyProgress(Invocation cli, long total) {
     this.display =
         Optional.of(new ProgressDisplay(cli.console(), cli.format()))
             .filter(_ -> cli.console().isTerminal());

@@ -18,22 +18,22 @@ import org.personalcontainers.core.api.FileTransfers;
 import org.personalcontainers.core.spec.StackName;
 
 /** A path in a mount of a stack, whose volume stays attached while it is in use. */
-record RemotePath(Invocation cli, StackName stack, String path) {
+public record RemotePath(Invocation cli, StackName stack, String path) {
   private static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration RENEW_INTERVAL = Duration.ofSeconds(10);
 
   /** Ends the use of the path. */
-  interface Use extends AutoCloseable {
+  public interface Use extends AutoCloseable {
     @Override
     void close();
   }
 
-  <Q, R> ApiCall<Q, R> call(ApiEndpoint<Q, R> endpoint) {
+  public <Q, R> ApiCall<Q, R> call(ApiEndpoint<Q, R> endpoint) {
     return endpoint.with(ApiParameters.STACK, stack).with(ApiParameters.FILE_PATH, path);
   }
 
   /** Returns when the mount is available, and has the space if it can grow. */
-  Use prepare(FileTransfers.Space space) {
+  public Use prepare(FileTransfers.Space space) {
     long deadline = System.nanoTime() + PREPARE_TIMEOUT.toNanos();
     ProgressDisplay progress = new ProgressDisplay(cli.console(), cli.format());
     for (Optional<String> wait; (wait = send(space)).isPresent(); ) {

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
@@ -45,6 +46,15 @@ public record ImageUploader(ApiClient client, CliConsole console) {
 
   /** Returns the image's name in the cluster, when the nodes that are up have it. */
   public ImageReference push(String local, String name, boolean dryRun) {
+    return push(
+        local,
+        archive -> run(List.of("docker", "save", "--output", archive.toString(), "--", local)),
+        name,
+        dryRun);
+  }
+
+  /** Pushes the image that the function saves to a file, like docker save. */
+  public ImageReference push(String local, Consumer<Path> save, String name, boolean dryRun) {
     try {
       // /tmp is often in memory.
       Path directory =
@@ -52,7 +62,7 @@ public record ImageUploader(ApiClient client, CliConsole console) {
               Path.of(console.environment().variable("TMPDIR").orElse("/var/tmp")), "pcctl-image-");
       try {
         Path archive = directory.resolve("archive.tar");
-        run(List.of("docker", "save", "--output", archive.toString(), "--", local));
+        save.accept(archive);
         run(List.of("tar", "-xf", archive.toString(), "-C", directory.toString()));
         Files.delete(archive);
         Map<ContentHash, Slice> chunks = new HashMap<>();

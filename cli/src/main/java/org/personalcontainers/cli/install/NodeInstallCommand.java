@@ -4,7 +4,6 @@ import static org.personalcontainers.cli.install.PackageSource.PACKAGES;
 import static org.personalcontainers.cli.install.PackageSource.REPOSITORY;
 import static org.personalcontainers.cli.install.PackageSource.REPOSITORY_KEY;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,8 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.OutputFormat;
+import org.personalcontainers.cli.ssh.SshConnection;
+import org.personalcontainers.cli.ssh.SshOptions;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
@@ -28,15 +29,11 @@ import org.personalcontainers.core.spec.Subnet;
 
 /** {@code pcctl node install}. */
 public final class NodeInstallCommand {
-  static final String PASSWORD_STDIN = "--sudo-password-stdin";
   static final String DEFAULT_CLUSTER = "home";
   private static final String CLOUD_INIT = "--cloud-init";
   private static final String MANAGER = "--manager";
   private static final String NEW_CLUSTER = "--new-cluster";
   private static final String SUBNET = "--subnet";
-  private static final String PORT = "--port";
-  private static final String IDENTITY = "--identity";
-  private static final String SSH_OPTION = "--ssh-option";
 
   private NodeInstallCommand() {}
 
@@ -76,10 +73,7 @@ public final class NodeInstallCommand {
             "CIDR",
             "Network between the nodes of a new cluster (default: that of the default route)",
             SUBNET)
-        .option("PORT", "SSH port", "-p", PORT)
-        .option("FILE", "SSH private key", "-i", IDENTITY)
-        .repeatable("KEY=VALUE", "Option for ssh, such as ProxyJump=HOST", SSH_OPTION)
-        .flag("Read one sudo password for all hosts from standard input", PASSWORD_STDIN)
+        .with(SshOptions::addTo)
         .flag("Print cloud-init user-data instead of using SSH", CLOUD_INIT)
         .repeatable(
             "HOST",
@@ -98,7 +92,14 @@ public final class NodeInstallCommand {
     }
     rejectWith(cli, PACKAGES, REPOSITORY, REPOSITORY_KEY);
     rejectWith(cli, NEW_CLUSTER, "--context");
-    rejectWith(cli, CLOUD_INIT, PACKAGES, PORT, IDENTITY, SSH_OPTION, PASSWORD_STDIN);
+    rejectWith(
+        cli,
+        CLOUD_INIT,
+        PACKAGES,
+        SshOptions.PORT,
+        SshOptions.IDENTITY,
+        SshOptions.SSH_OPTION,
+        SshOptions.PASSWORD_STDIN);
     if (!hosts.isEmpty() && cli.isSet(MANAGER)) {
       throw CliException.invalidInput(MANAGER + " requires " + CLOUD_INIT);
     }
@@ -142,17 +143,11 @@ public final class NodeInstallCommand {
   }
 
   private static SshInstallation.Settings settings(List<String> hosts, Invocation cli) {
-    List<String> ssh = new ArrayList<>();
-    option(cli, PORT, port -> List.of("-p", port)).ifPresent(ssh::addAll);
-    option(cli, IDENTITY, file -> List.of("-i", file)).ifPresent(ssh::addAll);
-    values(cli, SSH_OPTION).forEach(option -> ssh.addAll(List.of("-o", option)));
-    if (!cli.console().isTerminal()) {
-      ssh.add(SshConnection.NO_PROMPTS);
-    }
+    List<String> ssh = SshOptions.of(cli);
     return new SshInstallation.Settings(
         hosts.stream().distinct().toList(),
         host -> new SshConnection(host, ssh),
-        cli.isSet(PASSWORD_STDIN) ? cli.console().readLine() : Optional.empty(),
+        cli.isSet(SshOptions.PASSWORD_STDIN) ? cli.console().readLine() : Optional.empty(),
         PackageSource.of(cli, cli.console().environment()),
         option(cli, SUBNET, Subnet::parse),
         option(cli, NEW_CLUSTER, ClusterName::new),

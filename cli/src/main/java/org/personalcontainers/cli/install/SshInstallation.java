@@ -25,6 +25,8 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
+import org.personalcontainers.cli.ssh.RemoteShell;
+import org.personalcontainers.cli.ssh.SshOptions;
 import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NodeList;
 import org.personalcontainers.core.doctor.UfwRules;
@@ -150,7 +152,7 @@ final class SshInstallation implements AutoCloseable {
                   () ->
                       CliException.failed(
                           "sudo requires a password\nRun the command in a terminal, or use "
-                              + NodeInstallCommand.PASSWORD_STDIN)));
+                              + SshOptions.PASSWORD_STDIN)));
     } catch (CliException e) {
       if (!console.isTerminal()) {
         throw e;

@@ -40,7 +40,8 @@ final class ComposeCommands {
             Variables are read from .env next to the file, --env-file and --set; later sources win.
             Configs, secrets and env_file entries are uploaded. A relative bind mount of a small
             file becomes a config. A directory is uploaded to /opt/docker/services/STACK, unless it
-            already exists there.
+            already exists there. An empty or missing one that a service writes to becomes a block
+            volume.
 
             Waits until all services are running, or shows why they are not. A failed update is
             rolled back. Deploying an unchanged stack restarts nothing.
@@ -49,6 +50,7 @@ final class ComposeCommands {
             "pcctl stack deploy core",
             "pcctl stack deploy blog.yml",
             "pcctl stack deploy --domain git.example.org",
+            "pcctl stack deploy --storage ./media=shared",
             "pcctl stack deploy --build",
             "pcctl stack deploy -c docker-compose.yml blog",
             "pcctl stack deploy . --name blog --set DOMAIN=blog.example.org",

@@ -225,7 +225,7 @@ public record ComposeInput(
     return CliOptions.parse(text, StackName::new, "Specify another name with --name NAME");
   }
 
-  String text() {
+  public String text() {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 

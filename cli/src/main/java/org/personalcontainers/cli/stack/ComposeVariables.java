@@ -6,14 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
+import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 
 /** Collects the values of compose variables from the command line and from env files. */
-final class ComposeVariables {
+public final class ComposeVariables {
   private static final String DEFAULT_ENV_FILE = ".env";
   private static final String[] NONE = {};
 
@@ -23,10 +27,11 @@ final class ComposeVariables {
    * Later options override earlier ones, and all options override the .env file. Of the shell's
    * variables, only COMPOSE_PROFILES is read.
    */
-  static VariableValues resolve(Invocation cli, ComposeInput compose) {
+  public static VariableValues resolve(Invocation cli, ComposeInput compose) {
     List<VariableValues> layers = new ArrayList<>();
     layers.add(profiles(String.join(",", cli.option(VariableOptions.PROFILE, NONE))));
     layers.add(domains(cli.option(VariableOptions.DOMAIN, NONE)));
+    layers.add(storage(cli.option(VariableOptions.STORAGE, NONE)));
     layers.add(parseAssignments(cli.option(VariableOptions.SET, NONE)));
     layers.add(
         profiles(cli.console().environment().variable(VariableName.PROFILES.value()).orElse("")));
@@ -48,6 +53,18 @@ final class ComposeVariables {
         ? VariableValues.NONE
         : VariableValues.plain(
             Map.of(VariableName.DOMAINS.value(), text.equals("none") ? "" : text));
+  }
+
+  private static VariableValues storage(String... choices) {
+    String text =
+        Stream.of(choices)
+            .map(it -> it.contains("=") ? it : it + "=auto")
+            .collect(Collectors.joining(","));
+    return CliOptions.parse(
+        text,
+        it ->
+            StorageChoices.of(VariableValues.plain(Map.of(VariableName.STORAGE.value(), it)))
+                .toValues());
   }
 
   private static VariableValues profiles(String names) {

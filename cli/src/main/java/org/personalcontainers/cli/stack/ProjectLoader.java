@@ -20,7 +20,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 /**
  * Completes a compose file as docker compose does: with its other files, and the project's name.
  */
-final class ProjectLoader {
+public final class ProjectLoader {
   private static final VariableName PROJECT_NAME = new VariableName("COMPOSE_PROJECT_NAME");
 
   /** Setting it for a use with a default would rename the volumes of a deployed stack. */
@@ -63,8 +63,7 @@ final class ProjectLoader {
             merged.map(ComposeProject.Merged::values).orElse(VariableValues.NONE),
             cli.option(ComposeCommands.NAME)
                 .or(() -> name)
-                .filter(_ -> REQUIRED_NAME.matcher(text).find())
-                .map(it -> VariableValues.plain(Map.of(PROJECT_NAME.value(), it)))
+                .map(it -> nameVariable(text, it))
                 .orElse(VariableValues.NONE));
     return new ComposeInput(
         file.label() + (merged.isPresent() ? " (merged)" : ""),
@@ -74,6 +73,13 @@ final class ProjectLoader {
         file.catalogueFiles(),
         file.mayReadOutsideDirectory(),
         defaults);
+  }
+
+  /** Returns the variable with the project's name, if the file needs it. */
+  public static VariableValues nameVariable(String text, String name) {
+    return REQUIRED_NAME.matcher(text).find()
+        ? VariableValues.plain(Map.of(PROJECT_NAME.value(), name))
+        : VariableValues.NONE;
   }
 
   private static String fileName(ComposeInput file) {
@@ -93,7 +99,11 @@ final class ProjectLoader {
       ComposeInput file, Optional<LocalFilePath> override, VariableValues values) {
     try {
       return ComposeProject.merge(
-          LocalFilePath.of(fileName(file)), file.text(), override, file::findText, values);
+          LocalFilePath.of(fileName(file)),
+          file.text(),
+          override.stream().toList(),
+          file::findText,
+          values);
     } catch (ComposeProject.MergeException e) {
       throw CliException.invalidFile(e.problems().getFirst().file(), e.problems());
     } catch (InvalidValueException e) {

@@ -178,8 +178,8 @@ public final class StackCommands {
     return CliCommand.change("pcctl stack rm STACK [OPTIONS]")
         .description(
             """
-            The stack's volumes are kept, unless an admin adds --volumes. That also deletes a
-            database whose bind mount became a block volume. Other bind-mounted directories,
+            The stack's volumes are kept, unless an admin adds --volumes. That also deletes the
+            relative bind mounts that became block volumes. Other bind-mounted directories,
             external volumes and volumes that other stacks use are kept.
             """)
         .examples(

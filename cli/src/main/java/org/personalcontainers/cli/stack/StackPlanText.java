@@ -3,15 +3,17 @@ package org.personalcontainers.cli.stack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.DeploymentSummary;
 import org.personalcontainers.core.api.MountStorage;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 
 /** Formats the plan of a stack change and its confirmation prompt. */
-final class StackPlanText {
+public final class StackPlanText {
   private StackPlanText() {}
 
   /** Returns the table of services, the changed settings of each service, and the mounts. */
@@ -27,7 +29,40 @@ final class StackPlanText {
     }
     tables.add(StackTables.mounts(plan));
     tables.add(storage(plan));
+    plan.summary().map(StackPlanText::summary).ifPresent(tables::add);
     return tables;
+  }
+
+  public static TextTable summary(DeploymentSummary summary) {
+    List<String> addresses =
+        Stream.concat(summary.urls().stream(), summary.ports().stream().map("port "::concat))
+            .map(StackPlanText::printable)
+            .toList();
+    var rows = TextTable.builder();
+    rows.add(
+        "Reachable at:",
+        addresses.isEmpty()
+            ? "No address. To add one, use --domain HOST"
+            : String.join(", ", addresses));
+    rows.add(
+        "Fails over:",
+        switch (summary.failover()) {
+          case YES -> "Yes";
+          case TOO_FEW_NODES -> "No, that needs three managers";
+          case LOCAL_DATA -> "No, it has data on only one node";
+          case CONSTRAINT -> "No, a placement constraint allows only one node";
+          case UNKNOWN -> "Only if every node has its external data";
+        });
+    rows.add(
+        "Backed up:",
+        switch (summary.backup()) {
+          case ALL -> "Yes";
+          case PART -> "In part. For the mounts that are left out, see pcctl backup ls";
+          case NONE -> "No. For the reason, see pcctl backup ls";
+          case OFF -> "No, backups are not set up or are paused. See pcctl backup init --help";
+          case NO_DATA -> "It has no data";
+        });
+    return rows.build();
   }
 
   private static TextTable storage(DeployStackResult plan) {

@@ -15,14 +15,16 @@ import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
+import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.tree.FileProblem;
 
 /** A valid compose file with its variable values and referenced files. */
-record ValidatedStack(
+public record ValidatedStack(
     ComposeInput compose, VariableValues values, ComposeFile file, List<FileProblem> notices) {
   static ValidatedStack of(ComposeInput compose, VariableValues values) {
     return of(compose, values, Collections.emptySortedMap());
@@ -33,21 +35,42 @@ record ValidatedStack(
    *
    * @param settings values that the manager supplies itself and that are not sent
    */
-  static ValidatedStack of(
+  public static ValidatedStack of(
       ComposeInput compose,
       VariableValues values,
       SortedMap<VariableName, VariableValue> settings) {
-    VariableValues all = VariableValues.merge(values, new VariableValues(settings));
+    StorageChoices given = storage(values);
+    VariableValues sent =
+        given.bySource().isEmpty()
+            ? values
+            : VariableValues.merge(
+                given.withDefaults(storage(new VariableValues(settings))).toValues(), values);
+    VariableValues all = VariableValues.merge(sent, new VariableValues(settings));
     return switch (ComposeYaml.parse(compose.label(), compose.bytes(), all)) {
       case ComposeParseResult.Invalid(var problems) ->
           throw CliException.invalidFile(compose.label(), problems);
-      case ComposeParseResult.Parsed(var file, var notices) ->
-          new ValidatedStack(compose, values, file, notices);
+      case ComposeParseResult.Parsed(var file, var notices) -> {
+        List<String> unused = given.unusedIn(file);
+        if (!unused.isEmpty()) {
+          throw CliException.invalidInput(
+                  "--storage: " + compose.label() + " does not mount " + unused.getFirst())
+              .withHint("name the path or the volume before the colon of a mount, such as ./data");
+        }
+        yield new ValidatedStack(compose, sent, file, notices);
+      }
     };
   }
 
+  private static StorageChoices storage(VariableValues values) {
+    try {
+      return StorageChoices.of(values);
+    } catch (InvalidValueException invalid) {
+      throw CliException.invalidInput(VariableName.STORAGE + ": " + invalid.getMessage());
+    }
+  }
+
   /** Reads the referenced files. Fails if they exceed the manager's limits. */
-  DeployStackRequest toRequest(CliConsole console) {
+  public DeployStackRequest toRequest(CliConsole console) {
     SortedMap<LocalFilePath, String> files = new TreeMap<>();
     for (RequiredFile required : file.requiredFiles()) {
       files.put(required.path(), GzipCodec.encode(compose.read(required)));

@@ -774,6 +774,60 @@ public final class ApiEndpoints {
           .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(DeployStackRequest.class)
           .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, ImportMessages.Status> GET_IMPORT =
+      declare("GET", "/v1/stacks/{stack}/import", "Show the state of an import from a Compose host")
+          .role(ADMIN)
+          .parameters(STACK)
+          .returns(ImportMessages.Status.class);
+  public static final ApiEndpoint<DeployStackRequest, DeployStackResult> BEGIN_IMPORT =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/import",
+              "Create a stack that cannot start until its import is finished; 409 if the stack or its data exists")
+          .role(ADMIN)
+          .parameters(STACK, ApiParameters.IMPORT_SOURCE, ApiParameters.IMPORT_ATTEMPT, DRY_RUN)
+          .body(DeployStackRequest.class)
+          .returns(DeployStackResult.class);
+  public static final ApiEndpoint<NoBody, NoBody> RESUME_IMPORT =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/import/resume",
+              "Take over a pending import, so that no earlier attempt can finish it")
+          .role(ADMIN)
+          .idempotent()
+          .parameters(STACK, ApiParameters.IMPORT_SOURCE, ApiParameters.IMPORT_ATTEMPT)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<ImportMessages.Copy, FileTransfers.Upload> BEGIN_IMPORT_UPLOAD =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/import/uploads",
+              "Begin an upload that replaces the content of a mount, with rsync or from a dump")
+          .role(ADMIN)
+          .routing(Routing.LOCAL)
+          .parameters(
+              STACK,
+              ApiParameters.FILE_PATH,
+              ApiParameters.IMPORT_SOURCE,
+              ApiParameters.IMPORT_ATTEMPT)
+          .body(ImportMessages.Copy.class)
+          .returns(FileTransfers.Upload.class);
+  public static final ApiEndpoint<NoBody, ImportMessages.Output> READ_IMPORT_UPLOAD =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/import/uploads/{node}/{upload}",
+              "Take the next output of rsync; waits up to five seconds for it")
+          .role(ADMIN)
+          .routing(Routing.LOCAL)
+          .parameters(STACK, ApiParameters.NODE, ApiParameters.UPLOAD)
+          .returns(ImportMessages.Output.class);
+  public static final ApiEndpoint<NoBody, NoBody> FINISH_IMPORT =
+      declare(
+              "POST",
+              "/v1/stacks/{stack}/import/finish",
+              "Allow the stack to start; its source must never run again")
+          .role(ADMIN)
+          .parameters(STACK, ApiParameters.IMPORT_SOURCE, ApiParameters.IMPORT_ATTEMPT)
+          .returns(NoBody.class);
   public static final ApiEndpoint<DeployComposeRequest, DeployStackResult> DEPLOY_COMPOSE =
       declare(
               "POST",

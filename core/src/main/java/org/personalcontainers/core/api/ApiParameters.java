@@ -185,6 +185,12 @@ public final class ApiParameters {
       new ApiParameter<>("archive", Boolean.class, "Return a tar archive, also of a directory");
   public static final ApiParameter<String> UPLOAD =
       new ApiParameter<>("upload", String.class, "The ID of the upload");
+  public static final ApiParameter<String> IMPORT_SOURCE =
+      new ApiParameter<>(
+          "source", String.class, "The host and the directory of the Compose project");
+  public static final ApiParameter<String> IMPORT_ATTEMPT =
+      new ApiParameter<>(
+          "attempt", String.class, "A random ID that the client has chosen for this run");
   public static final ApiParameter<Long> OFFSET =
       new ApiParameter<>(
           "offset", Long.class, "The number of bytes that were sent before this request");

@@ -23,6 +23,7 @@ import org.personalcontainers.core.spec.StackName;
  * @param passwords the passwords that this deployment generated; never set by a dry run
  * @param resetsApp true if omitted settings of an app are reset; clients ask for confirmation
  * @param backup the operation that backs up the stack, and then makes this deployment
+ * @param summary set only when a compose file is deployed
  */
 public record DeployStackResult(
     StackName stack,
@@ -35,7 +36,8 @@ public record DeployStackResult(
     List<MountStorage> storage,
     Optional<SortedMap<VariableName, String>> passwords,
     Optional<Boolean> resetsApp,
-    Optional<OperationId> backup) {
+    Optional<OperationId> backup,
+    Optional<DeploymentSummary> summary) {
   public DeployStackResult {
     mounts = List.copyOf(mounts);
     storage = List.copyOf(storage);
@@ -62,16 +64,18 @@ public record DeployStackResult(
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
   public DeployStackResult withMounts(List<BindMapping> newMounts) {
     return new DeployStackResult(
         stack, outcome, content, services, notices, diff, newMounts, storage, passwords, resetsApp,
-        backup);
+        backup, summary);
   }
 
-  public DeployStackResult withStorage(List<MountStorage> newStorage) {
+  public DeployStackResult withStorage(
+      List<MountStorage> newStorage, DeploymentSummary newSummary) {
     return new DeployStackResult(
         stack,
         outcome,
@@ -83,7 +87,8 @@ public record DeployStackResult(
         newStorage,
         passwords,
         resetsApp,
-        backup);
+        backup,
+        Optional.of(newSummary));
   }
 
   public DeployStackResult withNotices(List<String> newNotices) {
@@ -98,7 +103,8 @@ public record DeployStackResult(
         storage,
         passwords,
         resetsApp,
-        backup);
+        backup,
+        summary);
   }
 
   public DeployStackResult withPasswords(SortedMap<VariableName, String> generated) {
@@ -113,13 +119,14 @@ public record DeployStackResult(
         storage,
         Optional.of(generated),
         resetsApp,
-        backup);
+        backup,
+        summary);
   }
 
   public DeployStackResult withBackup(Optional<OperationId> operation) {
     return new DeployStackResult(
         stack, outcome, content, services, notices, diff, mounts, storage, passwords, resetsApp,
-        operation);
+        operation, summary);
   }
 
   public DeployStackResult withAppReset() {
@@ -134,7 +141,8 @@ public record DeployStackResult(
         storage,
         passwords,
         Optional.of(true),
-        backup);
+        backup,
+        summary);
   }
 
   /** For a change without a compose file. */

@@ -17,9 +17,17 @@ public final class FileTransfers {
 
   private FileTransfers() {}
 
-  /** What the client is about to add to a mount; zero if it only reads. */
-  public record Space(long bytes, long files) {
+  /**
+   * What the client is about to add to a mount; zero if it only reads.
+   *
+   * @param replaces true if the files take the place of the mount's content
+   */
+  public record Space(long bytes, long files, Optional<Boolean> replaces) {
     public static final Space NONE = new Space(0, 0);
+
+    public Space(long bytes, long files) {
+      this(bytes, files, Optional.empty());
+    }
 
     public Space {
       if (bytes < 0 || bytes > MAX_SIZE || files < 0 || files > Integer.MAX_VALUE) {

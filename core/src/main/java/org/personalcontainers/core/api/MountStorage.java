@@ -9,7 +9,8 @@ import org.personalcontainers.core.spec.NodeName;
  *
  * @param target the path in the container
  * @param source the name of the volume, or the path on the nodes; empty for temporary data
- * @param node the node of a local volume; empty if each task uses the volume of its own node
+ * @param node the node of a local volume or of a writable path; empty if each task uses the volume
+ *     of its own node
  * @param survivesNodeLoss empty if the cluster does not manage the storage
  */
 public record MountStorage(

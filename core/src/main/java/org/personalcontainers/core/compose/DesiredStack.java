@@ -158,10 +158,19 @@ public sealed interface DesiredStack {
    * @param content the hash of the revision to run when the stack is started
    * @param settings the hash of its settings in cluster.yml at deployment, if it had any
    * @param partialData present from when a restore begins to write until one has succeeded
+   * @param pendingImport present until an import has copied all data and stopped its source
    */
   record Stopped(
-      ContentHash content, Optional<ContentHash> settings, Optional<PartialData> partialData)
+      ContentHash content,
+      Optional<ContentHash> settings,
+      Optional<PartialData> partialData,
+      Optional<PendingImport> pendingImport)
       implements DesiredStack {
+    public Stopped(
+        ContentHash content, Optional<ContentHash> settings, Optional<PartialData> partialData) {
+      this(content, settings, partialData, Optional.empty());
+    }
+
     public Stopped(ContentHash content, Optional<ContentHash> settings) {
       this(content, settings, Optional.empty());
     }

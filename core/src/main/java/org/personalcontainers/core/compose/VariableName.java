@@ -2,6 +2,7 @@ package org.personalcontainers.core.compose;
 
 import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
+import java.util.List;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StringValue;
@@ -18,8 +19,14 @@ public record VariableName(String value) implements StringValue<VariableName> {
   /** The comma-separated profiles to enable. */
   public static final VariableName PROFILES = new VariableName("COMPOSE_PROFILES");
 
-  /** The comma-separated values of {@code --domain}. Later deployments keep them. */
+  /** The comma-separated values of {@code --domain}. */
   public static final VariableName DOMAINS = new VariableName("PCCTL_DOMAINS");
+
+  /** The comma-separated values of {@code --storage}. */
+  public static final VariableName STORAGE = new VariableName("PCCTL_STORAGE");
+
+  /** The variables that a deployment takes from the previous one, unless it sets them. */
+  public static final List<VariableName> KEPT = List.of(DOMAINS, STORAGE);
 
   public VariableName {
     if (value.length() > MAX_LENGTH) {

@@ -6,8 +6,13 @@ import java.util.Optional;
  * The space that a directory uses, and that is left on its disk.
  *
  * @param usedBytes a lower bound if the measurement ran out of time; 0 if the directory is missing
+ * @param exists empty if an earlier version has measured it
  */
-public record DirectorySpace(long usedBytes, long freeBytes) {
+public record DirectorySpace(long usedBytes, long freeBytes, Optional<Boolean> exists) {
+  public DirectorySpace(long usedBytes, long freeBytes) {
+    this(usedBytes, freeBytes, Optional.empty());
+  }
+
   /** Returns why a copy of this directory does not fit into the target, if it does not. */
   public Optional<String> shortage(DirectorySpace target) {
     // Gluster keeps a reserve, and stores metadata for each file.

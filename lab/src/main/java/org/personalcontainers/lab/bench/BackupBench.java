@@ -24,7 +24,7 @@ public final class BackupBench implements Callable<Integer> {
   private static final String COMPOSE =
       """
       services:
-        app: {image: "%s", entrypoint: [sleep, "999999"], volumes: [./files:/files]}
+        app: {image: "%s", entrypoint: [sleep, "999999"], volumes: ["/opt/docker/services/${PCCTL_STACK}/files:/files"]}
       """
           .formatted(DatabaseStack.SQLITE_IMAGE);
 

@@ -87,7 +87,7 @@ public final class ConfiguredCluster implements AutoCloseable {
     new LabStack(lab, APP.toString())
         .deploy(
             APP.compose()
-                .replace("local:/local", "./more:/more")
+                .replace("local:/local", "/opt/docker/services/${PCCTL_STACK}/more:/more")
                 .replace("VERSION: \"1\"", "VERSION: \"" + version + "\""));
   }
 

@@ -7,7 +7,7 @@ services:
     secrets: [counter-password]
     stop_signal: SIGKILL
     environment: {VERSION: "1"}
-    volumes: [./files:/files, "@APP_MOUNT@"]
+    volumes: ["/opt/docker/services/${PCCTL_STACK}/files:/files", "@APP_MOUNT@"]
     entrypoint:
       - sh
       - -c

@@ -197,7 +197,10 @@ class FloatingAddressOnNodesTest {
     pcctl("stack deploy core --yes --set DOMAIN=lab.test");
     new LabStack(lab, "web").deploy(WEB);
     first().shell("printf " + CounterApp.PASSWORD + " | pcctl secret set counter-password");
-    new LabStack(lab, APP.toString()).deploy(APP.compose().replace("local:/local", "./more:/more"));
+    new LabStack(lab, APP.toString())
+        .deploy(
+            APP.compose()
+                .replace("local:/local", "/opt/docker/services/${PCCTL_STACK}/more:/more"));
 
     awaitWeb();
     awaitRows();

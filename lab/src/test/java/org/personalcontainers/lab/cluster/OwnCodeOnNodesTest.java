@@ -130,7 +130,7 @@ class OwnCodeOnNodesTest {
   @Order(1)
   void deploysInOneCommandAndSendsOnlyTheChangedLayer() {
     assertTrue(run("! pcctl stack deploy").contains("--build"));
-    run("pcctl stack deploy --build && pcctl stack deploy jobs.yml --build");
+    run("pcctl stack deploy --build && pcctl stack deploy jobs.yml --build --storage ./out=shared");
     awaitPage("blog.lab.test", "/", "one\n");
     assertTrue(run("pcctl stack deploy --build").contains("No changes"));
 

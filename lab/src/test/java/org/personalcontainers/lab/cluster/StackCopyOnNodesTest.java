@@ -8,12 +8,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.real.Await;
+import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -22,6 +27,7 @@ import org.personalcontainers.lab.real.RealNodes;
 /** Copies files as a deployer from a laptop, and in a browser. */
 @RealNodes(value = 3, plainHosts = "laptop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StackCopyOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final String COMPOSE =
@@ -64,7 +70,7 @@ class StackCopyOnNodesTest {
     RealNode pi1 = lab.node("pi1");
     pi1.shell("echo old > /root/state.txt");
     site = new LabStack(lab, "site");
-    site.deploy(COMPOSE);
+    site.deploy(COMPOSE, "--storage ./shared=shared");
     CommandLineOnNodesTest.install(laptop);
     String code =
         pi1.shell("pcctl user add anna --role deployer | awk '$1 == \"code\" { print $2 }'");
@@ -189,6 +195,25 @@ class StackCopyOnNodesTest {
       site.start();
     }
     assertEquals(sum, inApp("md5sum < /data/video"));
+  }
+
+  @Test
+  @Order(Order.DEFAULT + 1)
+  void uploadSurvivesPowerCutOfAllNodes() {
+    List<NodeName> nodes = LabStack.runningNodes(lab).stream().map(RealNode::name).toList();
+    String original = succeed("cd tree; " + DESCRIBE);
+
+    succeed("pcctl stack cp site tree web:/shared/durable");
+    lab.kill(nodes);
+    lab.boot(nodes, BrickDiskState.ATTACHED);
+
+    ClusterHealthCheck.await(lab, TIMEOUT);
+    assertEquals(
+        original,
+        lab.node("pi1")
+            .shell(
+                "export LC_ALL=C.UTF-8; cd /opt/docker/services/site/shared/durable; " + DESCRIBE)
+            .strip());
   }
 
   @Test

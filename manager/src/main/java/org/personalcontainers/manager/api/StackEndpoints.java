@@ -36,6 +36,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
+import org.personalcontainers.manager.workload.deploy.ComposeImport;
 import org.personalcontainers.manager.workload.deploy.ServiceOverrider;
 import org.personalcontainers.manager.workload.deploy.StackEdit;
 import org.personalcontainers.manager.workload.deploy.StackHistoryView;
@@ -77,6 +78,10 @@ record StackEndpoints(
         ApiRoute.of(
             ApiEndpoints.UPLOAD_BIND_SOURCE,
             (apiRequest, piece) -> uploads.upload(apiRequest.path(STACK), piece, apiRequest)),
+        ApiRoute.of(ApiEndpoints.GET_IMPORT, request -> composeImport(request).status()),
+        ApiRoute.of(ApiEndpoints.BEGIN_IMPORT, this::beginImport),
+        ApiRoute.of(ApiEndpoints.RESUME_IMPORT, request -> composeImport(request).resume(request)),
+        ApiRoute.of(ApiEndpoints.FINISH_IMPORT, request -> composeImport(request).finish(request)),
         ApiRoute.of(ApiEndpoints.ROLLBACK_STACK, this::rollback),
         ApiRoute.of(ApiEndpoints.STOP_STACK, this::stop),
         ApiRoute.of(ApiEndpoints.START_STACK, this::start),
@@ -227,6 +232,16 @@ record StackEndpoints(
   private DeployStackResult stop(ApiRequest request) throws InterruptedException {
     DeployStackResult change = new StackStartStop(context, updater(request)).stop(request);
     return complete(request, change, EventType.STACK_STOPPED, "stopped");
+  }
+
+  private ComposeImport composeImport(ApiRequest request) {
+    return new ComposeImport(context, request.path(STACK));
+  }
+
+  private DeployStackResult beginImport(ApiRequest request, DeployStackRequest file)
+      throws InterruptedException {
+    DeployStackResult change = composeImport(request).begin(request, file, uploads::exists);
+    return complete(request, change, EventType.STACK_DEPLOYED, "created for an import");
   }
 
   private DeployStackResult start(ApiRequest request) throws InterruptedException {

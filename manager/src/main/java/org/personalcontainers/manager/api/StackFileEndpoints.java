@@ -6,6 +6,7 @@ import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.manager.workload.deploy.ComposeImport;
 import org.personalcontainers.manager.workload.files.StackFileRelay;
 import org.personalcontainers.manager.workload.files.VolumePreparation;
 
@@ -31,6 +32,14 @@ record StackFileEndpoints(StackFileRelay relay, VolumePreparation volumes) {
         ApiRoute.of(
             ApiEndpoints.BEGIN_FILE_UPLOAD,
             (request, upload) -> relay.begin(request.path(STACK), path(request), upload)),
+        ApiRoute.of(
+            ApiEndpoints.BEGIN_IMPORT_UPLOAD,
+            (request, copy) ->
+                relay.beginImport(
+                    request.path(STACK), path(request), ComposeImport.required(request), copy)),
+        ApiRoute.of(
+            ApiEndpoints.READ_IMPORT_UPLOAD,
+            request -> relay.read(request.path(STACK), upload(request))),
         ApiRoute.ofBytes(
             ApiEndpoints.WRITE_FILE_UPLOAD,
             (request, chunk) ->

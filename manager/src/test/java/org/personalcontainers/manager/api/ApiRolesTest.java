@@ -116,6 +116,12 @@ class ApiRolesTest {
       deployer POST /v1/stacks/{stack}/files/uploads
       deployer PUT /v1/stacks/{stack}/files/uploads/{node}/{upload}
       deployer POST /v1/stacks/{stack}/files/uploads/{node}/{upload}
+      admin GET /v1/stacks/{stack}/import
+      admin POST /v1/stacks/{stack}/import
+      admin POST /v1/stacks/{stack}/import/resume
+      admin POST /v1/stacks/{stack}/import/uploads
+      admin POST /v1/stacks/{stack}/import/uploads/{node}/{upload}
+      admin POST /v1/stacks/{stack}/import/finish
       deployer POST /v1/stacks/{stack}/start
       deployer DELETE /v1/stacks/{stack}
       admin POST /v1/certificates/{domain}/renew

@@ -24,6 +24,7 @@ import org.personalcontainers.core.api.ExecInput;
 import org.personalcontainers.core.api.FileListing;
 import org.personalcontainers.core.api.FileTransfers;
 import org.personalcontainers.core.api.ImageList;
+import org.personalcontainers.core.api.ImportMessages;
 import org.personalcontainers.core.api.JobList;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.NodeTasks;
@@ -307,6 +308,15 @@ public final class AgentEndpoints {
           .parameters(ApiParameters.UPLOAD)
           .body(MountedPath.Upload.class)
           .returns(NoBody.class);
+  public static final ApiEndpoint<MountedPath.Import, NoBody> BEGIN_IMPORT_UPLOAD =
+      declare("POST", "/v1/files/import", "Begin an upload that replaces the content of a mount")
+          .parameters(ApiParameters.UPLOAD)
+          .body(MountedPath.Import.class)
+          .returns(NoBody.class);
+  public static final ApiEndpoint<NoBody, ImportMessages.Output> READ_IMPORT_UPLOAD =
+      declare("POST", "/v1/files/output", "Take the output of an upload's program")
+          .parameters(STACK, ApiParameters.UPLOAD)
+          .returns(ImportMessages.Output.class);
   public static final ApiEndpoint<byte[], FileTransfers.UploadStatus> WRITE_FILE_UPLOAD =
       declare("POST", "/v1/files/write", "Add a chunk to an upload")
           .parameters(STACK, ApiParameters.UPLOAD, ApiParameters.OFFSET)

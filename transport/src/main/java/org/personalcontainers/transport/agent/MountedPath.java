@@ -3,6 +3,7 @@ package org.personalcontainers.transport.agent;
 import java.util.Collections;
 import java.util.List;
 import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.ImportMessages;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.spec.StackName;
 
@@ -23,4 +24,7 @@ public record MountedPath(StackName stack, DataLocation location, String path) {
 
   /** Begins an upload to a path. */
   public record Upload(MountedPath target, FileTransfers.UploadRequest request) {}
+
+  /** Begins an upload that replaces the content of a mount. */
+  public record Import(MountedPath target, ImportMessages.Copy request) {}
 }

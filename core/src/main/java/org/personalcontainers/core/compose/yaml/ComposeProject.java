@@ -77,7 +77,7 @@ public final class ComposeProject {
   public static Optional<Merged> merge(
       LocalFilePath file,
       String text,
-      Optional<LocalFilePath> override,
+      List<LocalFilePath> overrides,
       SourceReader reader,
       VariableValues values) {
     ComposeSource main = ComposeSource.parse(file, text);
@@ -85,11 +85,11 @@ public final class ComposeProject {
         main.root().child(INCLUDE).isPresent()
             || main.root().children("services").stream()
                 .anyMatch(service -> service.descendant(ExtendsResolver.KEY, "file").isPresent());
-    if (override.isEmpty() && !usesOthers) {
+    if (overrides.isEmpty() && !usesOthers) {
       return Optional.empty();
     }
     List<ComposeSource> files = new ArrayList<>(List.of(main.requireValid()));
-    override.ifPresent(
+    overrides.forEach(
         path -> files.add(ComposeSource.parse(path, reader.text(path).orElse("")).requireValid()));
     ComposeProject project = new ComposeProject(reader);
     String merged = ComposePrinter.printSource(project.load(files, ".", values, 0));

@@ -86,10 +86,11 @@ public final class ComposeYaml {
     Mapping document = normalized.orElse(enabled) instanceof Mapping mapping ? mapping : enabled;
     Mapping routed =
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
-            .translate(OnlyIfFilter.apply(document), all);
+            .translate(ImportedImages.apply(OnlyIfFilter.apply(document), all), all);
+    Mapping chosen =
+        MountTranslator.apply(DomainRoutes.apply(routed, all, diagnostics), all, diagnostics);
     Mapping translated =
-        StackExtensions.withPrePull(
-            translate(DomainRoutes.apply(routed, all, diagnostics), diagnostics), tree, normalizer);
+        StackExtensions.withPrePull(translate(chosen, diagnostics), tree, normalizer);
     boolean isolated =
         new ComposeNode(KeyPath.ROOT, tree)
             .child(StackIsolation.KEY)

@@ -7,7 +7,6 @@ import org.personalcontainers.core.compose.ServiceMount;
 
 /** Warns about data that a service can lose. */
 record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
-  private static final String SHARED_VOLUME = "/opt/docker";
 
   /** A well-known database image, from any registry or publisher, and its usual data paths. */
   private record Database(String name, Pattern image, List<String> directories) {
@@ -46,29 +45,13 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
 
   /** Checks one mount of a service. */
   void checkSource(ComposeNode service, ComposeNode node, ServiceMount mount) {
-    Optional<Database> database =
-        database(service).filter(found -> found.storesDataIn(mount.target()));
-    String remedy = useNamedVolume(service, mount.target());
-    boolean constrained = service.descendant("deploy", "placement", "constraints").isPresent();
-    switch (mount) {
-      // Swarm never restarts a container: the replacement gets a new anonymous volume.
-      case ServiceMount.Volume(var volume, _) when volume.isEmpty() ->
-          diagnostics.warn(
-              node, "this volume is anonymous and is deleted with its container", remedy);
-      case ServiceMount.HostBind(String source, _) when !constrained && !isShared(source) ->
-          database.ifPresent(
-              found ->
-                  diagnostics.warn(
-                      node,
-                      "%s stores its data in %s, but the service can move to any node, and a database must not be on a shared volume"
-                          .formatted(found.name(), source),
-                      remedy));
-      default -> {}
+    // Swarm never restarts a container: the replacement gets a new anonymous volume.
+    if (mount instanceof ServiceMount.Volume(var volume, _) && volume.isEmpty()) {
+      diagnostics.warn(
+          node,
+          "this volume is anonymous and is deleted with its container",
+          useNamedVolume(service, mount.target()));
     }
-  }
-
-  private static boolean isShared(String source) {
-    return (source + "/").startsWith(SHARED_VOLUME + "/");
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
@@ -124,11 +125,13 @@ public record ClusterState(
     guarded.replaceAll(
         (name, stack) -> {
           Optional<DesiredStack.PartialData> partial = partialData(name);
+          Optional<PendingImport> pending = pendingImport(name);
           return switch (stack) {
-            case DesiredStack.Running run when partial.isPresent() ->
-                new DesiredStack.Stopped(run.content(), run.settings(), partial);
-            case DesiredStack.Stopped(var content, var settings, var own) ->
-                new DesiredStack.Stopped(content, settings, own.or(() -> partial));
+            case DesiredStack.Running run when isIncomplete(name) ->
+                new DesiredStack.Stopped(run.content(), run.settings(), partial, pending);
+            case DesiredStack.Stopped(var content, var settings, var own, var ownImport) ->
+                new DesiredStack.Stopped(
+                    content, settings, own.or(() -> partial), ownImport.or(() -> pending));
             default -> stack;
           };
         });
@@ -141,11 +144,36 @@ public record ClusterState(
         : Optional.empty();
   }
 
+  public Optional<PendingImport> pendingImport(StackName name) {
+    return stacks().get(name) instanceof DesiredStack.Stopped stopped
+        ? stopped.pendingImport()
+        : Optional.empty();
+  }
+
+  /** Returns whether a restore or an import has written only a part of the stack's data. */
+  public boolean isIncomplete(StackName name) {
+    return partialData(name).isPresent() || pendingImport(name).isPresent();
+  }
+
   /** Returns the state after a restore of the stack has succeeded. */
   public ClusterState withCompleteData(StackName name) {
-    return stacks().get(name) instanceof DesiredStack.Stopped(var content, var settings, _)
+    return stacks().get(name)
+            instanceof DesiredStack.Stopped(var content, var settings, _, var pending)
         ? replaceStacks(
-            SortedCopies.with(stacks(), name, new DesiredStack.Stopped(content, settings)))
+            SortedCopies.with(
+                stacks(),
+                name,
+                new DesiredStack.Stopped(content, settings, Optional.empty(), pending)))
+        : this;
+  }
+
+  /** Changes or ends the import of a stopped stack. */
+  public ClusterState withImport(StackName name, Optional<PendingImport> pending) {
+    return stacks().get(name)
+            instanceof DesiredStack.Stopped(var content, var settings, var partial, _)
+        ? replaceStacks(
+            SortedCopies.with(
+                stacks(), name, new DesiredStack.Stopped(content, settings, partial, pending)))
         : this;
   }
 

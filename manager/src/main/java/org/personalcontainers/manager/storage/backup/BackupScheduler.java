@@ -86,7 +86,7 @@ public record BackupScheduler(ApiContext context) {
       BackupStatus.Result last = results.backup(target);
       if ((backups.due().isPresent() || isRetryDue(state, backUp, last, now))
           && !BackupRecords.isRunning(state.ledger(), target)
-          && target.flatMap(state::partialData).isEmpty()) {
+          && target.filter(state::isIncomplete).isEmpty()) {
         actions.add(backUp);
       }
       if (tests.due().isPresent() && last.success().isPresent()) {

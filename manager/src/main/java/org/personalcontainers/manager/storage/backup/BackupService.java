@@ -466,7 +466,7 @@ public record BackupService(ApiContext context) {
 
   /** The data that an interrupted restore has left must not displace the backup from before it. */
   static boolean isIncomplete(ApiContext context, Optional<StackName> stack) {
-    return stack.flatMap(context.state()::partialData).isPresent();
+    return stack.filter(context.state()::isIncomplete).isPresent();
   }
 
   public BackupMessages.Started restore(

@@ -6,12 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.NamedVolumes.Group;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.compose.yaml.VolumeMount.Definition;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -27,6 +30,10 @@ import org.personalcontainers.manager.workload.stack.VolumePins;
  * whatever the file says.
  */
 final class StorageKindSelector {
+  /** A missing path with such a name is a file that the user has yet to create. */
+  private static final Pattern FILE_NAME =
+      Pattern.compile(".*\\.(cfg|conf|env|ini|json|toml|txt|xml|ya?ml)");
+
   private final VolumePlacement placement;
   private final StackName stack;
   private final ComposeFile file;
@@ -80,10 +87,26 @@ final class StorageKindSelector {
               "two different mounts would both use volume " + mount.volume(),
               "rename one of their directories");
         }
+        if (kind != StorageKind.SHARED) {
+          requireNoNewNesting(mount);
+        }
         kinds.put(mount.volume(), kind);
       }
     }
     return kinds;
+  }
+
+  /** The other mount would be a directory on the shared volume, which has none of the files. */
+  private void requireNoNewNesting(VolumeMount mount) {
+    for (VolumeMount other : mounts) {
+      if (mount.isNestedWith(other)
+          && previous.stream().noneMatch(old -> old.volume().equals(other.volume()))) {
+        throw ApiException.unprocessable(
+            "%s:%s would not see the files of volume %s, whose directory is above or below its own"
+                .formatted(other.service().name(), other.mount().target(), mount.volume()),
+            "first run: pcctl volume move " + mount.volume() + " --to shared");
+      }
+    }
   }
 
   /** The stack's own record comes first, because a move keeps its source for some time. */
@@ -110,32 +133,67 @@ final class StorageKindSelector {
   private StorageKind keep(VolumeMount mount, Group group, StorageKind kind) {
     boolean asksForDockerVolume =
         mount.definition() == Definition.EXTERNAL || mount.definition() == Definition.CUSTOM;
-    if (mount.requested().filter(other -> other != kind).isPresent()
+    Optional<StorageKind> wanted = requested(mount).filter(other -> other != kind);
+    if (wanted.isPresent()
         || (asksForDockerVolume && kind != StorageKind.LOCAL)
         || (kind == StorageKind.BLOCK && needsSeveralNodes(group))) {
       warnings.add(
           "volume %s stays a %s volume although the file asks for another kind, because it may have data; to change its kind, run: pcctl volume move %1$s --to %3$s"
               .formatted(
-                  mount.volume(),
-                  kind.keyword(),
-                  mount
-                      .requested()
-                      .filter(other -> other != kind)
-                      .orElse(StorageKind.LOCAL)
-                      .keyword()));
+                  mount.volume(), kind.keyword(), wanted.orElse(StorageKind.LOCAL).keyword()));
     }
     return kind;
   }
 
+  /** Returns the kind that the file or the user asks for. */
+  private Optional<StorageKind> requested(VolumeMount mount) {
+    HostPath directory = new HostPath("/services/" + stack);
+    return mount
+        .requested()
+        .or(
+            () ->
+                StorageChoices.of(file.values()).bindKinds().entrySet().stream()
+                    .filter(
+                        it ->
+                            VolumeMount.nameOf(stack, it.getKey().within(directory))
+                                .equals(mount.volume()))
+                    .map(Map.Entry::getValue)
+                    .findFirst());
+  }
+
+  /** An app that writes to a new directory most likely keeps a database there. */
   private StorageKind forDirectory(VolumeMount mount, Group group, Set<HostPath> withoutContent) {
     HostPath directory = mount.directory().orElseThrow();
-    boolean isNewDatabase =
-        group.mounts().stream().anyMatch(user -> user.database().isPresent())
-            && withoutContent.contains(directory)
-            && mounts.stream().noneMatch(mount::isNestedWith)
-            && clusterObstacle().or(() -> fileObstacle(mount, group)).isEmpty()
-            && placement.isAbsent().test(directory);
-    return isNewDatabase ? StorageKind.BLOCK : StorageKind.SHARED;
+    Optional<StorageKind> requested = requested(mount);
+    boolean isForData =
+        withoutContent.contains(directory)
+            && !FILE_NAME.matcher(directory.value()).matches()
+            && !group.mounts().stream().allMatch(user -> user.isReadOnly(file))
+            && group.services().stream()
+                .allMatch(user -> new RenderedServices(file).replicas(user).orElse(1) <= 1);
+    StorageKind wanted = requested.orElse(isForData ? StorageKind.BLOCK : StorageKind.SHARED);
+    if (wanted == StorageKind.SHARED) {
+      return wanted;
+    }
+    Optional<String> obstacle =
+        Optional.of("the stack also mounts a directory above or below it")
+            .filter(_ -> mounts.stream().anyMatch(mount::isNestedWith))
+            .or(() -> clusterObstacle().filter(_ -> wanted == StorageKind.BLOCK))
+            .or(() -> fileObstacle(mount, group))
+            .or(
+                () ->
+                    Optional.of(
+                            "it may have files; to move them after this deployment, run: pcctl volume move %s --to %s"
+                                .formatted(mount.volume(), wanted.keyword()))
+                        .filter(
+                            _ ->
+                                !withoutContent.contains(directory)
+                                    || !placement.isAbsent().test(directory)));
+    obstacle
+        .filter(_ -> requested.isPresent())
+        .ifPresent(
+            reason -> warnings.add(directory + " stays on the shared volume, because " + reason));
+    return obstacle.isEmpty() ? wanted : StorageKind.SHARED;
   }
 
   private StorageKind forVolume(VolumeMount mount, Group group) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.workload.check;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StorageSpec;
+import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
@@ -43,6 +46,7 @@ import org.personalcontainers.manager.workload.stack.MountStorageView;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.VolumePins;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
  * Chooses the kind of each volume, and the node of each service that has a local one: the recorded
@@ -51,12 +55,14 @@ import org.personalcontainers.manager.workload.stack.VolumePins;
  *
  * @param existing lists the volumes of the reachable nodes; called only for an unrecorded volume
  * @param isAbsent tests whether a directory on the shared volume is known not to exist
+ * @param measure measures a path on the reachable nodes
  */
 public record VolumePlacement(
     PlanningInput input,
     List<VolumePins.Entry> records,
     Supplier<SortedMap<NodeName, DockerVolumes>> existing,
-    Predicate<HostPath> isAbsent) {
+    Predicate<HostPath> isAbsent,
+    Function<HostPath, Map<NodeName, DirectorySpace>> measure) {
   public VolumePlacement {
     records = List.copyOf(records);
   }
@@ -68,7 +74,14 @@ public record VolumePlacement(
         input,
         new VolumePins(context.cluster().documents()).entries(),
         () -> cache.computeIfAbsent(false, sizes -> context.dockerVolumes(input, sizes)),
-        isAbsent);
+        isAbsent,
+        path ->
+            context
+                .agents()
+                .sendToAll(
+                    input,
+                    AgentEndpoints.GET_DIRECTORY_SPACE.with(AgentEndpoints.DIRECTORY, path),
+                    Duration.ofSeconds(4)));
   }
 
   /** Returns a placement that queries no agent, for use on the reconciler thread. */
@@ -77,7 +90,11 @@ public record VolumePlacement(
       StackRepository repository,
       SortedMap<NodeName, DockerVolumes> existing) {
     return new VolumePlacement(
-        input, new VolumePins(repository.documents()).entries(), () -> existing, _ -> false);
+        input,
+        new VolumePins(repository.documents()).entries(),
+        () -> existing,
+        _ -> false,
+        _ -> Map.of());
   }
 
   /** Returns why the cluster cannot create block volumes, or empty if it can. */
@@ -134,7 +151,10 @@ public record VolumePlacement(
         mount.database().ifPresent(name -> warnings.add(sharedDatabaseWarning(name, mount)));
       }
     }
-    return new Placed(NamedVolumes.pin(rewritten, pin(stack, rewritten, warnings)), warnings);
+    HostPathPlacement paths = new HostPathPlacement(this, stack, before);
+    paths.leftBehind(file).forEach(warnings::add);
+    return new Placed(
+        NamedVolumes.pin(rewritten, pin(stack, rewritten, paths, warnings)), warnings);
   }
 
   private static String sharedDatabaseWarning(String database, VolumeMount mount) {
@@ -143,15 +163,20 @@ public record VolumePlacement(
             mount.service().name(), database, mount.directory().orElseThrow(), mount.volume());
   }
 
-  private Map<ServiceName, NodeName> pin(StackName stack, ComposeFile file, List<String> warnings) {
+  private Map<ServiceName, NodeName> pin(
+      StackName stack, ComposeFile file, HostPathPlacement paths, List<String> warnings) {
+    Predicate<VolumeMount> pinsToPath = paths.pinned(file)::contains;
     List<VolumeMount> mounts = new ArrayList<>(VolumeMount.all(file, stack));
     mounts.removeIf(
-        mount -> mount.kind() != StorageKind.BLOCK && !NamedVolumes.needsPin(file, mount));
+        mount ->
+            mount.kind() != StorageKind.BLOCK
+                && !NamedVolumes.needsPin(file, mount)
+                && !pinsToPath.test(mount));
     boolean allRecorded =
         mounts.stream()
             .allMatch(
                 mount ->
-                    mount.kind() == StorageKind.BLOCK
+                    mount.kind() != StorageKind.LOCAL
                         || recorded(stack, mount.volume()).isPresent());
     SortedMap<NodeName, DockerVolumes> found =
         allRecorded ? Collections.emptySortedMap() : existing.get();
@@ -161,25 +186,39 @@ public record VolumePlacement(
     Map<ServiceName, NodeName> nodes = new TreeMap<>();
     for (Group group : NamedVolumes.groups(mounts)) {
       SortedSet<String> local = group.volumes(StorageKind.LOCAL);
-      if (local.isEmpty()) {
-        continue;
-      }
+      List<VolumeMount> onHost = group.mounts().stream().filter(pinsToPath).toList();
+
       List<Location> locations =
           local.stream().flatMap(volume -> locations(stack, volume, found)).toList();
+      List<NodeName> withData =
+          Stream.concat(
+                  locations.stream().map(Location::node),
+                  onHost.stream()
+                      .flatMap(it -> paths.nodes(it, !group.constraints().isEmpty()).stream()))
+              .toList();
+      if (local.isEmpty() && withData.isEmpty()) {
+        continue;
+      }
       Optional<NodeName> chosen =
-          choose(new PlacementConstraints(group.constraints()), locations, used);
+          choose(new PlacementConstraints(group.constraints()), withData, used);
       if (chosen.isEmpty()) {
         warnings.add(notPinnedWarning(group));
         continue;
       }
       NodeName node = chosen.get();
       used.add(node);
+      group.services().forEach(service -> nodes.put(service, node));
+      if (group.constraints().isEmpty()) {
+        onHost.forEach(mount -> warnings.add(HostPathPlacement.warning(mount, node)));
+      }
+      if (local.isEmpty()) {
+        continue;
+      }
       if (locations.isEmpty()) {
         input.spec().nodes().keySet().stream()
             .filter(other -> !found.containsKey(other))
             .forEach(other -> warnings.add(uncheckedNodeWarning(group, other, node)));
       }
-      group.services().forEach(service -> nodes.put(service, node));
       locations.stream()
           .filter(location -> !location.node().equals(node))
           .forEach(location -> warnings.add(otherNodeWarning(group, location, node)));
@@ -232,10 +271,9 @@ public record VolumePlacement(
 
   /** A node that has the data is chosen even if it is down or drained. */
   private Optional<NodeName> choose(
-      PlacementConstraints constraints, List<Location> locations, List<NodeName> used) {
+      PlacementConstraints constraints, List<NodeName> withData, List<NodeName> used) {
     List<SwarmNode> allowed = nodes().stream().filter(constraints::allow).toList();
-    return locations.stream()
-        .map(Location::node)
+    return withData.stream()
         .filter(node -> allowed.stream().anyMatch(member -> member.hostname().equals(node)))
         .findFirst()
         .or(
@@ -286,7 +324,13 @@ public record VolumePlacement(
     return ("service %s is not pinned to a node, because no node is known to satisfy its placement"
             + " constraints, so volume %s is empty whenever the service moves; add a constraint"
             + " such as node.hostname == NODE")
-        .formatted(group.services().first(), group.volumes(StorageKind.LOCAL).first());
+        .formatted(
+            group.services().first(),
+            group.mounts().stream()
+                .filter(it -> it.kind() != StorageKind.BLOCK)
+                .findFirst()
+                .orElseThrow()
+                .volume());
   }
 
   private static String uncheckedNodeWarning(Group group, NodeName unchecked, NodeName chosen) {

@@ -28,6 +28,7 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
+import org.personalcontainers.core.compose.yaml.ImportedImages;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
@@ -140,7 +141,7 @@ public record DeployRequestParser(
             edit.map(base -> base.withFiles(request, limited))
                 .orElseGet(() -> new StackEdit.Input(request, limited));
         RequestFiles files = new RequestFiles(input.request());
-        ComposeFile onNodes = binds.rewrite(input.file(), input.request(), files);
+        ComposeFile onNodes = binds.rewrite(input.file(), input.request(), files, previous);
         VolumePlacement.Placed placed =
             placement.place(name, onNodes, previous, binds.withoutContent());
         yield new Parsed(
@@ -157,19 +158,24 @@ public record DeployRequestParser(
                     unencrypted,
                     routed.warnings(),
                     placed.warnings(),
+                    binds.notUploaded(placed.file()),
                     passwords.warnings())
                 .flatMap(List::stream)
                 .toList(),
             TraefikHostNames.of(file),
             ExternalReferences.of(file),
-            file.services().values().stream()
-                .flatMap(service -> service.resources().ports().stream())
-                .toList(),
+            ports(file),
             binds.mappings(placed.file()),
             largeFiles,
             passwords.generated());
       }
     };
+  }
+
+  private static List<ServicePort> ports(ComposeFile file) {
+    return file.services().values().stream()
+        .flatMap(service -> service.resources().ports().stream())
+        .toList();
   }
 
   /** The fallback for IPVS can publish a service's ports in host mode. */
@@ -245,7 +251,7 @@ public record DeployRequestParser(
     VariableValues supplied =
         VariableValues.merge(
             new VariableValues(request.values()),
-            previous.map(StackRevision::settingValues).orElse(VariableValues.NONE));
+            new StackPasswords(repository, name).keptValues(previous));
     SortedMap<VariableName, VariableValue> settingValues = new TreeMap<>();
     for (StackSetting setting : ComposeYaml.settings(request.text(), supplied)) {
       if (specSettings.values().find(setting.name()).isEmpty()) {
@@ -254,10 +260,12 @@ public record DeployRequestParser(
             .ifPresent(value -> settingValues.put(setting.name(), markSecret(setting, value)));
       }
     }
-    supplied
-        .find(VariableName.DOMAINS)
-        .filter(_ -> specSettings.values().find(VariableName.DOMAINS).isEmpty())
-        .ifPresent(value -> settingValues.put(VariableName.DOMAINS, value));
+    for (VariableName kept : VariableName.KEPT) {
+      supplied
+          .find(kept)
+          .filter(_ -> specSettings.values().find(kept).isEmpty())
+          .ifPresent(value -> settingValues.put(kept, value));
+    }
     return new VariableValues(settingValues);
   }
 
@@ -270,6 +278,7 @@ public record DeployRequestParser(
             variable ->
                 !request.text().contains(variable.value())
                     && !variable.equals(VariableName.PROFILES)
+                    && !variable.equals(ImportedImages.VARIABLE)
                     && !variable.value().startsWith(ServiceBuilds.VARIABLE_PREFIX));
     return VariableValues.merge(settingValues, new VariableValues(used));
   }

@@ -28,6 +28,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.workload.stack.StackListBuilder;
+import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
@@ -169,11 +170,10 @@ public record StackHistoryView(ApiContext context, StackName name) {
   }
 
   /** Reveals only that a secret value is set. */
-  private static VariableValues masked(Optional<StackRevision> revision) {
+  private VariableValues masked(Optional<StackRevision> revision) {
     SortedMap<VariableName, VariableValue> masked = new TreeMap<>();
-    revision
-        .map(StackRevision::settingValues)
-        .orElse(VariableValues.NONE)
+    new StackPasswords(StackRepository.of(context), name)
+        .keptValues(revision)
         .byName()
         .forEach((name, value) -> masked.put(name, masked(value)));
     return new VariableValues(masked);

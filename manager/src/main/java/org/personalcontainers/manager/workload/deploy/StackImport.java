@@ -276,7 +276,8 @@ public record StackImport(
         records.add(new VolumePins.Entry(volume, name, mount.kind(), Optional.empty(), false));
       }
     }
-    return new VolumePlacement(current.input(), records, current.existing(), current.isAbsent());
+    return new VolumePlacement(
+        current.input(), records, current.existing(), current.isAbsent(), current.measure());
   }
 
   /** Returns the change that makes this the revision of the stack, which is then stopped. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ApplySpecResult.Outcome;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.DeploymentSummary;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.MountStorage;
 import org.personalcontainers.core.api.UserRole;
@@ -24,12 +26,14 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
@@ -37,6 +41,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
@@ -63,6 +68,7 @@ import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
+import org.personalcontainers.manager.workload.stack.DeploymentSummarizer;
 import org.personalcontainers.manager.workload.stack.ManualScale;
 import org.personalcontainers.manager.workload.stack.MountStorageView;
 import org.personalcontainers.manager.workload.stack.StackData;
@@ -97,23 +103,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         parser(request)
             .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
-    List<String> warnings = new ArrayList<>(parsed.warnings());
-    warnings.addAll(
-        new ExternalResourceCheck(context).validate(request.file(), parsed.externals()));
-    warnings.addAll(setsEmail ? List.of() : missingEmailWarnings(parsed.hostNames()));
-    warnings.addAll(missingIngressWarnings(parsed.hostNames()));
-    warnings.addAll(
-        new InternalIngressCheck(context.state().spec().ingress())
-            .validate(name, parsed.revision()));
-    warnings.addAll(haproxyWarnings(parsed.revision()));
-    warnings.addAll(networkWarnings(parsed.revision()));
-    StackOwnership.read(context.cluster().documents())
-        .of(name)
-        .filter(_ -> apiRequest.caller().role() == UserRole.ADMIN)
-        .ifPresent(
-            owner ->
-                warnings.add(
-                    "the stack belongs to user " + owner + ", who can read its data and secrets"));
+    List<String> warnings = warnings(request, parsed, setsEmail, apiRequest);
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
         effectiveRevision()
@@ -137,18 +127,53 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         new TraefikNameCheck(context.state(), StackRepository.of(context), name, List.of())
             ::others);
     check.accept(revision);
-    List<MountStorage> storage =
-        new MountStorageView(context.planningInput(context.state()), name).of(revision);
+    PlanningInput input = context.planningInput(context.state());
+    List<MountStorage> storage = new MountStorageView(input, name).of(revision);
+    DeploymentSummary summary =
+        new DeploymentSummarizer(
+                input, new StackData(context.state(), StackRepository.of(context)), name, revision)
+            .summarize(storage);
     if (apiRequest.isDryRun()) {
       return submit(revision, warnings, apiRequest)
           .withMounts(parsed.mounts())
-          .withStorage(storage);
+          .withStorage(storage, summary);
     }
     DeployStackResult result =
         new StackFileWriter(context)
             .commitWith(parsed.files(), () -> submit(revision, warnings, apiRequest))
-            .withStorage(storage);
+            .withStorage(storage, summary);
     return result.outcome() == Outcome.CHANGED ? result.withPasswords(parsed.generated()) : result;
+  }
+
+  private List<String> warnings(
+      DeployStackRequest request,
+      DeployRequestParser.Parsed parsed,
+      boolean setsEmail,
+      RequestContext apiRequest) {
+    List<String> warnings = new ArrayList<>(parsed.warnings());
+    warnings.addAll(
+        new ExternalResourceCheck(context).validate(request.file(), parsed.externals()));
+    warnings.addAll(setsEmail ? List.of() : missingEmailWarnings(parsed.hostNames()));
+    warnings.addAll(missingIngressWarnings(parsed.hostNames()));
+    warnings.addAll(
+        new InternalIngressCheck(context.state().spec().ingress())
+            .validate(name, parsed.revision()));
+    warnings.addAll(haproxyWarnings(parsed.revision()));
+    warnings.addAll(networkWarnings(parsed.revision()));
+    leftVolumes(parsed.revision())
+        .forEach(
+            source ->
+                warnings.add(
+                    "the stack no longer uses the volume with the data of %s; to keep it, deploy with --storage %1$s"
+                        .formatted(source)));
+    StackOwnership.read(context.cluster().documents())
+        .of(name)
+        .filter(_ -> apiRequest.caller().role() == UserRole.ADMIN)
+        .ifPresent(
+            owner ->
+                warnings.add(
+                    "the stack belongs to user " + owner + ", who can read its data and secrets"));
+    return warnings;
   }
 
   /** Without a certificate, browsers show a warning whose cause is not obvious. */
@@ -232,6 +257,14 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                     ApiException.conflict(
                         "stack \"" + name + "\" has no previous revision",
                         "to deploy another file, run: pcctl stack deploy FILE --name " + name));
+    SortedSet<String> left = leftVolumes(target);
+    if (!left.isEmpty()) {
+      throw ApiException.conflict(
+          "revision %d does not use the volume that now has the data of %s"
+              .formatted(target.number(), left.first()),
+          "deploy the file of that revision instead; to print it, run: pcctl stack show %s --revision %d"
+              .formatted(name, target.number()));
+    }
     // If only a secret caused the failure, the file is good and must stay a rollback target.
     int position = retention.hasSecretFailed() ? next : target.position();
     RestoredRevision restored = RestoredRevision.of(context, name, target);
@@ -248,6 +281,15 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         restored.files(),
         warnings,
         apiRequest);
+  }
+
+  /** Returns the sources that the next revision would no longer keep on the cluster's storage. */
+  private SortedSet<String> leftVolumes(StackRevision next) {
+    SortedSet<String> left = new TreeSet<>();
+    effectiveRevision()
+        .ifPresent(current -> left.addAll(StorageChoices.of(current.values()).relocated()));
+    left.removeAll(StorageChoices.of(next.values()).relocated());
+    return left;
   }
 
   /** Stores the revision's large files first. */
@@ -387,7 +429,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   private DeployStackResult commit(
       StackRevision revision, List<String> warnings, RequestContext apiRequest)
       throws InterruptedException {
-    new StackData(context.state(), StackRepository.of(context)).requireCompleteData(name);
+    boolean isImport = ComposeImport.requested(apiRequest).isPresent();
+    if (!isImport) {
+      new StackData(context.state(), StackRepository.of(context)).requireCompleteData(name);
+    }
     SecretReferences.Resolved resolved = validate(revision, apiRequest);
     DesiredStack.Running desired =
         lookup.desired(resolved).withSettings(revision.specSettings().content());
@@ -409,7 +454,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
           name, outcome, desired.content(), services, warnings, diff(revision));
     }
     lookup.checkObserved();
-    boolean wantsBackup = !apiRequest.isSet(ApiParameters.NO_BACKUP) && needsBackup(revision);
+    boolean wantsBackup =
+        !isImport && !apiRequest.isSet(ApiParameters.NO_BACKUP) && needsBackup(revision);
     // The database of a deployment that has not passed its health check may give no dump.
     boolean backsUp =
         wantsBackup && lookup.running().stream().allMatch(DesiredStack.Running::hasPassed);
@@ -580,30 +626,40 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     new StackData(state, stackRepository).checkNoOperation(name, revision.stack());
     boolean same = validate(revision, apiRequest).stack().content().equals(desired.content());
     StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
-    return stackRepository.nextNumber(name) == revision.number() && same
-        ? withBlockStore(
-            new Proposal.Accepted(
-                state.withStacks(
-                    lookup.with(state.stacks(), retention.withFallbacks(desired, revision))),
-                retention.writes(revision)),
-            apiRequest)
-        : new Proposal.Rejected(
-            "stack \"" + name + "\" or one of its secrets was changed concurrently");
+    if (stackRepository.nextNumber(name) != revision.number() || !same) {
+      return new Proposal.Rejected(
+          "stack \"" + name + "\" or one of its secrets was changed concurrently");
+    }
+    Optional<PendingImport> pending = ComposeImport.requested(apiRequest);
+    pending.ifPresent(attempt -> ComposeImport.requireAvailable(state, name, attempt));
+    DesiredStack next =
+        pending.isPresent()
+            ? new DesiredStack.Stopped(
+                desired.content(), desired.settings(), Optional.empty(), pending)
+            : retention.withFallbacks(desired, revision);
+    var change =
+        new Proposal.Accepted(
+            state.withStacks(lookup.with(state.stacks(), next)), retention.writes(revision));
+    return pending.isPresent() && desired.blockVolumes().isPresent()
+        ? addBlockStore(change, apiRequest)
+        : withBlockStore(change, apiRequest);
   }
 
   /** The first deployment that needs the block store adds it to cluster.yml. */
   Proposal withBlockStore(Proposal.Accepted change, RequestContext apiRequest) {
-    return BlockStoreEditor.isMissing(change.state())
-        ? BlockStoreEditor.add(
-                change, context.history(), context.clock().instant(), apiRequest.actor())
-            .orElseThrow(
-                () ->
-                    ApiException.conflict(
-                        "stack \""
-                            + name
-                            + "\" has a block volume, but cluster.yml does not allow them",
-                        "set block_volumes: true under storage: pcctl cluster edit"))
-        : change;
+    return BlockStoreEditor.isMissing(change.state()) ? addBlockStore(change, apiRequest) : change;
+  }
+
+  private Proposal addBlockStore(Proposal.Accepted change, RequestContext apiRequest) {
+    return BlockStoreEditor.add(
+            change, context.history(), context.clock().instant(), apiRequest.actor())
+        .orElseThrow(
+            () ->
+                ApiException.conflict(
+                    "stack \""
+                        + name
+                        + "\" has a block volume, but cluster.yml does not allow them",
+                    "set block_volumes: true under storage: pcctl cluster edit"));
   }
 
   /** Removes the stack. Stacks deployed outside of pcctl are rejected. */
@@ -623,7 +679,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         withData
             .map(last -> new StackPasswords(StackRepository.of(context), name).retain(last))
             .orElse(List.of());
-    if (!passwords.isEmpty()) {
+    if (withData.isPresent()
+        && !new StackPasswords(StackRepository.of(context), name).of(withData).isEmpty()) {
       warnings.add("the stack's passwords are kept too, so that a new deployment can use the data");
     }
     if (apiRequest.isDryRun()) {

@@ -16,7 +16,9 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.FileListing;
 import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.ImportMessages;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.spec.NodeName;
@@ -28,6 +30,7 @@ import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.workload.deploy.ComposeImport;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.MountedPath;
@@ -45,7 +48,7 @@ public final class StackFileRelay {
   /** Saves a TLS handshake for each chunk. A stack that blocks its connection delays no other. */
   private final Map<Route, BoundedHttpClient> connections = new ConcurrentHashMap<>();
 
-  private record Route(StackName stack, NodeSpec node) {}
+  private record Route(StackName stack, NodeSpec node, boolean reads) {}
 
   private interface AgentCall<R> {
     R run() throws IOException;
@@ -156,10 +159,44 @@ public final class StackFileRelay {
             .with(ApiParameters.STACK, stack)
             .with(ApiParameters.UPLOAD, upload.id())
             .with(ApiParameters.OFFSET, offset);
-    Route route = new Route(stack, node(upload.node()));
+    return send(new Route(stack, node(upload.node()), false), call);
+  }
+
+  private <R> R send(Route route, ApiCall<?, R> call) {
     BoundedHttpClient agent =
         connections.computeIfAbsent(route, _ -> context.agents().connect(route.node()));
     return translate("upload", route.node(), () -> agent.send(call, AgentConnector.TIMEOUT));
+  }
+
+  public FileTransfers.Upload beginImport(
+      StackName stack, String path, PendingImport attempt, ImportMessages.Copy copy) {
+    StackMounts mounts = StackMounts.of(context, stack);
+    ComposeImport.requireCurrent(mounts.data().state(), stack, attempt);
+    mounts.data().checkNoOperation(stack, mounts.revision().stack());
+    StackMounts.Found found = mounts.find(path);
+    if (!found.target().path().isEmpty()
+        || !ComposeImport.isOwn(context.state().spec(), stack, found.mount())) {
+      throw ApiException.unprocessable(
+          quoted(path) + " is not a mount of this stack alone", "name another mount");
+    }
+    NodeSpec node = node(found);
+    closeUnusedConnections();
+    String id = UUID.randomUUID().toString();
+    send(
+        "copy to " + quoted(path),
+        node,
+        AgentEndpoints.BEGIN_IMPORT_UPLOAD
+            .call(new MountedPath.Import(found.target(), copy))
+            .with(ApiParameters.UPLOAD, id));
+    return new FileTransfers.Upload(node.name(), id);
+  }
+
+  public ImportMessages.Output read(StackName stack, FileTransfers.Upload upload) {
+    return send(
+        new Route(stack, node(upload.node()), true),
+        AgentEndpoints.READ_IMPORT_UPLOAD
+            .with(ApiParameters.STACK, stack)
+            .with(ApiParameters.UPLOAD, upload.id()));
   }
 
   /** The agent refuses if the path is no longer where the upload began. */
@@ -171,7 +208,10 @@ public final class StackFileRelay {
       long size) {
     NodeSpec node = node(upload.node());
 
-    StackMounts.Found found = findWritable(stack, path);
+    StackMounts.Found found =
+        context.state().pendingImport(stack).isPresent()
+            ? StackMounts.of(context, stack).find(path)
+            : findWritable(stack, path);
     var call =
         AgentEndpoints.FINISH_FILE_UPLOAD
             .call(found.target())
@@ -234,7 +274,7 @@ public final class StackFileRelay {
   private NodeName nodeOfService(StackMounts.Found found) {
     return new StackTaskLookup(context)
         .list(found.target().stack()).tasks().stream()
-            .filter(task -> task.service().equals(found.service()))
+            .filter(task -> task.service().equals(found.mount().service().name()))
             .sorted(Comparator.comparing(task -> !task.isRunning()))
             .flatMap(task -> task.node().stream())
             .findFirst()

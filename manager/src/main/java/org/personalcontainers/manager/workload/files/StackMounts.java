@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.operation.DataLocation;
@@ -20,8 +19,8 @@ import org.personalcontainers.transport.agent.MountedPath;
 
 /** Finds the mount of a running or stopped stack that contains a path such as web:/data/a.txt. */
 record StackMounts(StackData data, StackName stack, StackRevision revision) {
-  /** A path, and the service that it was given for. */
-  record Found(ServiceName service, MountedPath target) {}
+  /** A path, and the mount that it is in. */
+  record Found(VolumeMount mount, MountedPath target) {}
 
   static StackMounts of(ApiContext context, StackName stack) {
     StackRevision revision =
@@ -75,9 +74,7 @@ record StackMounts(StackData data, StackName stack, StackRevision revision) {
             .max(Comparator.comparingInt(it -> name(it).length()))
             .orElseThrow(() -> notMounted(text));
     DataLocation location = data.location(mount).orElseThrow(() -> notMounted(text));
-    return new Found(
-        mount.service().name(),
-        new MountedPath(stack, location, full.substring(name(mount).length())));
+    return new Found(mount, new MountedPath(stack, location, full.substring(name(mount).length())));
   }
 
   private ApiException notMounted(String path) {

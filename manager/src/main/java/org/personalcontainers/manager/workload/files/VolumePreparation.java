@@ -92,14 +92,15 @@ public record VolumePreparation(ApiContext context)
       BlockStatus.Device device,
       FileTransfers.Space space) {
     long size = device.sizeBytes();
-    long used = size / 100 * (device.usedPercent() + USAGE_STEP_PERCENT);
+    int keptPercent = space.replaces().orElse(false) ? 0 : device.usedPercent();
+    long used = size / 100 * (keptPercent + USAGE_STEP_PERCENT);
     long added = new DataUsage(space.files(), space.bytes(), 0).requiredBytes();
     long limit = group.limitBytes().getOrDefault(volume, 0L);
-    if (size / 100 * device.usedPercent() + space.bytes() > Math.max(size, limit)) {
+    if (size / 100 * keptPercent + space.bytes() > Math.max(size, limit)) {
       throw ApiException.conflict(
           "the files have %s, which do not fit into volume %s, whose limit is %s"
               .formatted(ByteSizes.format(space.bytes()), volume, ByteSizes.format(limit)),
-          "raise x-size in the compose file");
+          "raise x-size in the compose file, or use shared storage");
     }
     long wanted =
         BlockVolumeName.wholeShards(Math.min(limit, Math.ceilDiv(used + added, 1L << 30) << 30));

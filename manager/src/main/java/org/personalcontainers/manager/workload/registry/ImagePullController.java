@@ -21,6 +21,7 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.workload.deploy.ComposeImport;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
@@ -55,10 +56,14 @@ public final class ImagePullController {
     Instant now = context.clock().instant();
     List<RegistryCredential> credentials =
         RegistryLoginRecord.credentials(context.cluster().documents());
+    List<ImageReference> imported =
+        input.stacks().keySet().stream()
+            .flatMap(stack -> new ComposeImport(context, stack).images().stream())
+            .toList();
     for (NodeSpec node : input.spec().nodes().values()) {
       input
           .member(node.name())
-          .map(member -> images(input, member, credentials))
+          .map(member -> images(input, member, imported, credentials))
           .filter(request -> isDue(input, node.name(), request, now))
           .ifPresent(
               request -> {
@@ -92,8 +97,11 @@ public final class ImagePullController {
    * move.
    */
   static StandbyImages images(
-      PlanningInput input, SwarmNode member, List<RegistryCredential> credentials) {
-    Set<ImageReference> pulled = new LinkedHashSet<>();
+      PlanningInput input,
+      SwarmNode member,
+      List<ImageReference> imported,
+      List<RegistryCredential> credentials) {
+    Set<ImageReference> pulled = new LinkedHashSet<>(imported);
     Set<ImageReference> watched = new LinkedHashSet<>();
     List<SwarmNodeId> draining =
         input.spec().nodes().keySet().stream()

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.workload.stack;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.LocalBindRewriter;
 import org.personalcontainers.core.compose.yaml.LocalBindRewriter.Replacement;
@@ -46,8 +48,13 @@ public final class LocalBindPlan {
   }
 
   /** Returns the file without local bind mounts. */
-  public ComposeFile rewrite(ComposeFile file, DeployStackRequest request, RequestFiles files) {
-    Set<BindSourcePath> writable = LocalBindRewriter.explicitlyWritable(file);
+  public ComposeFile rewrite(
+      ComposeFile file,
+      DeployStackRequest request,
+      RequestFiles files,
+      Optional<StackRevision> previous) {
+    Set<BindSourcePath> writable = new HashSet<>(LocalBindRewriter.explicitlyWritable(file));
+    writable.addAll(StorageChoices.of(file.values()).bindKinds().keySet());
     for (BindSourcePath path : file.localBindSources()) {
       BindSource source =
           request
@@ -58,6 +65,14 @@ public final class LocalBindPlan {
                       ApiException.badRequest(
                           "the request does not describe bind mount source " + path,
                           "check that pcctl and the manager have the same version"));
+      if (source.type() == SourceType.NONE
+          && previous
+              .filter(old -> old.renderedServices().file().configs().containsKey(path.configKey()))
+              .isPresent()) {
+        throw ApiException.unprocessable(
+            path + " is missing, but the deployed stack mounts that file",
+            "put the file next to the compose file, or remove its mount");
+      }
       // Docker rejects an empty config. An empty file is usually one that the service writes.
       source
           .content()
@@ -113,6 +128,18 @@ public final class LocalBindPlan {
             .toList();
     return mappings.stream()
         .filter(mapping -> mapping.path().map(mounted::contains).orElse(true))
+        .toList();
+  }
+
+  /** Returns a warning for each directory with local files that is a volume in the placed file. */
+  public List<String> notUploaded(ComposeFile placed) {
+    List<BindMapping> kept = mappings(placed);
+    return mappings.stream()
+        .filter(mapping -> mapping.action() == BindMapping.Action.UPLOAD && !kept.contains(mapping))
+        .map(
+            mapping ->
+                "%s is not uploaded, because the stack has a volume for it; to copy files there, use pcctl stack cp"
+                    .formatted(mapping.source()))
         .toList();
   }
 

@@ -8,7 +8,11 @@ import org.personalcontainers.core.api.MountStorage.Kind;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ServiceMount;
+import org.personalcontainers.core.compose.StorageChoices;
+import org.personalcontainers.core.compose.SystemPaths;
+import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.VolumeLocation;
+import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -22,13 +26,16 @@ import org.personalcontainers.core.spec.VolumeSpec;
 public record MountStorageView(PlanningInput input, StackName stack) {
   public List<MountStorage> of(StackRevision revision) {
     ComposeFile file = revision.renderedServices().file();
+    StorageChoices choices =
+        StorageChoices.of(
+            VariableValues.merge(revision.specSettings().values(), revision.values()));
     List<MountStorage> all = new ArrayList<>();
     for (ComposeService service : file.services().values()) {
       for (int i = 0; i < service.resources().mounts().size(); i++) {
         ServiceMount mount = service.resources().mounts().get(i);
         all.add(
             VolumeMount.of(file, stack, service, i)
-                .map(this::describe)
+                .map(it -> describe(it, isOnOneNode(input, file, it, choices)))
                 .orElseGet(() -> unmanaged(service, mount)));
       }
     }
@@ -48,7 +55,23 @@ public record MountStorageView(PlanningInput input, StackName stack) {
             Optional.of(false));
   }
 
+  /** Returns whether the service writes data to a path outside the cluster's volumes. */
+  public static boolean isOnOneNode(
+      PlanningInput input, ComposeFile file, VolumeMount mount, StorageChoices choices) {
+    return mount
+            .directory()
+            .map(HostPath::value)
+            .filter(path -> !SystemPaths.contains(path) && !choices.isExternal(path))
+            .isPresent()
+        && sharedVolume(input, mount).isEmpty()
+        && !mount.isReadOnly(file);
+  }
+
   MountStorage describe(VolumeMount mount) {
+    return describe(mount, false);
+  }
+
+  private MountStorage describe(VolumeMount mount, boolean isOnOneNode) {
     Optional<VolumeSpec> shared = sharedVolume(input, mount);
     Kind kind =
         switch (mount.kind()) {
@@ -64,14 +87,17 @@ public record MountStorageView(PlanningInput input, StackName stack) {
           case BLOCK -> blockStore().map(store -> isReplicated(input, store));
           case SHARED -> shared.map(volume -> isReplicated(input, volume));
           case LOCAL, TEMPORARY -> Optional.of(false);
-          case HOST, EXTERNAL -> Optional.empty();
+          case HOST -> isOnOneNode ? Optional.of(false) : Optional.empty();
+          case EXTERNAL -> Optional.empty();
         };
     return new MountStorage(
         mount.service().name(),
         mount.mount().target(),
         kind,
         mount.directory().map(HostPath::value).orElse(mount.volume()),
-        mount.location().flatMap(VolumeLocation::node),
+        isOnOneNode
+            ? NamedVolumes.node(mount.service())
+            : mount.location().flatMap(VolumeLocation::node),
         survives);
   }
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.VariableValues;
@@ -123,8 +124,15 @@ public record StackData(ClusterState state, StackRepository repository) {
     }
   }
 
-  /** Throws from when a restore begins to write until one has succeeded. */
+  /** Throws during an import, and from when a restore begins to write until one has succeeded. */
   public void requireCompleteData(StackName stack) {
+    PendingImport pending = state.pendingImport(stack).orElse(null);
+    if (pending != null) {
+      throw ApiException.conflict(
+          "stack %s is being imported from %s, and has only a part of its data"
+              .formatted(stack, pending.source()),
+          "wait for pcctl stack import, or repeat it if it was interrupted");
+    }
     DesiredStack.PartialData partial = state.partialData(stack).orElse(null);
     if (partial != null) {
       throw ApiException.conflict(

@@ -163,7 +163,14 @@ public record StackListBuilder(
                         service, images.getOrDefault(service, ""), 0, 0, state, ""))
             .toList();
     return new StackList.Stack(
-        name, state, "", revision.map(stored -> source(stored, desired.content())), services);
+        name,
+        state,
+        desired
+            .pendingImport()
+            .map(it -> "the import from " + it.source() + " has not finished")
+            .orElse(""),
+        revision.map(stored -> source(stored, desired.content())),
+        services);
   }
 
   private StackList.Stack running(

@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,8 +44,12 @@ public record StackPasswords(StackRepository repository, StackName stack) {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** The passwords of a removed stack. */
-  public record Retained(SortedMap<VariableName, String> passwords) {
+  /**
+   * What a new deployment needs to use the data of a removed stack.
+   *
+   * @param storage the value of {@link VariableName#STORAGE}
+   */
+  public record Retained(SortedMap<VariableName, String> passwords, Optional<String> storage) {
     public Retained {
       passwords = SortedCopies.copy(passwords);
     }
@@ -181,15 +186,30 @@ public record StackPasswords(StackRepository repository, StackName stack) {
     return Optional.ofNullable(repository.documents().get(DocumentName.of(KIND, stack)));
   }
 
-  /** Returns the write that keeps the revision's passwords, or none if it has no passwords. */
+  /** Returns the values that the next deployment keeps, from the revision or the removed stack. */
+  public VariableValues keptValues(Optional<StackRevision> revision) {
+    return revision
+        .map(StackRevision::settingValues)
+        .orElseGet(
+            () ->
+                document()
+                    .flatMap(stored -> CODEC.read(stored.content().bytes()).storage())
+                    .map(
+                        storage ->
+                            VariableValues.plain(Map.of(VariableName.STORAGE.value(), storage)))
+                    .orElse(VariableValues.NONE));
+  }
+
+  /** Returns the write that keeps the revision's passwords and storage choices, if it has any. */
   public List<DocumentWrite> retain(StackRevision revision) {
     SortedMap<VariableName, String> passwords = of(Optional.of(revision));
-    return passwords.isEmpty()
+    Optional<String> storage = find(revision.values(), VariableName.STORAGE);
+    return passwords.isEmpty() && storage.isEmpty()
         ? List.of()
         : List.of(
             new DocumentWrite.Put(
                 DocumentName.of(KIND, stack),
                 document().map(StoredDocument::revision).orElse(DocumentWrite.ABSENT),
-                DocumentContent.of(CODEC.write(new Retained(passwords)))));
+                DocumentContent.of(CODEC.write(new Retained(passwords, storage)))));
   }
 }

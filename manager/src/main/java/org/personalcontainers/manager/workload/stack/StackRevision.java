@@ -290,9 +290,9 @@ public record StackRevision(
     for (StackSetting setting : ComposeYaml.settings(text, values)) {
       values.find(setting.name()).ifPresent(value -> settingValues.put(setting.name(), value));
     }
-    values
-        .find(VariableName.DOMAINS)
-        .ifPresent(value -> settingValues.put(VariableName.DOMAINS, value));
+    for (VariableName kept : VariableName.KEPT) {
+      values.find(kept).ifPresent(value -> settingValues.put(kept, value));
+    }
     return new VariableValues(settingValues);
   }
 

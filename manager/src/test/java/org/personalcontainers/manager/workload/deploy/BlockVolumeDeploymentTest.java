@@ -474,7 +474,7 @@ class BlockVolumeDeploymentTest {
     assertEquals(
         List.of(
             "BLOCK shop_data true",
-            "SHARED /opt/docker/services/shop/pg true",
+            "BLOCK " + PG + " true",
             "HOST / null",
             "HOST /run/a.sock null",
             "EXTERNAL shop_nfs null",

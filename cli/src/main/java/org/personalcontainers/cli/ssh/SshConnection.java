@@ -1,4 +1,4 @@
-package org.personalcontainers.cli.install;
+package org.personalcontainers.cli.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,10 +21,12 @@ import org.personalcontainers.cli.output.TerminalSanitizer;
  * Runs commands on a host with the system's ssh. All commands share one connection, so ssh prompts
  * for a host key or a password only once.
  */
-final class SshConnection implements RemoteShell {
-  static final String NO_PROMPTS = "-oBatchMode=yes";
+public final class SshConnection implements RemoteShell {
+  public static final String NO_PROMPTS = "-oBatchMode=yes";
 
-  private static final int SSH_FAILED = 255;
+  /** The exit code of ssh if it has no connection. */
+  public static final int SSH_FAILED = 255;
+
   private static final int MAX_LINES = 10_000;
   private static final int TIMEOUT_MINUTES = 60;
   private static final List<String> DEFAULTS =
@@ -35,13 +37,13 @@ final class SshConnection implements RemoteShell {
   private final Path directory;
 
   /** The result of a remote command. */
-  record Output(int exitCode, List<String> lines, String lastError) {
-    boolean ok() {
+  public record Output(int exitCode, List<String> lines, String lastError) {
+    public boolean ok() {
       return exitCode == 0;
     }
 
     /** Returns the values of the lines that have the form "key: value". */
-    List<String> values(String key) {
+    public List<String> values(String key) {
       return lines.stream()
           .filter(line -> line.startsWith(key + ": "))
           .map(line -> line.substring(key.length() + 2))
@@ -49,7 +51,7 @@ final class SshConnection implements RemoteShell {
     }
   }
 
-  SshConnection(String destination, List<String> options) {
+  public SshConnection(String destination, List<String> options) {
     this.destination = destination;
     this.options = List.copyOf(options);
     try {
@@ -60,7 +62,7 @@ final class SshConnection implements RemoteShell {
   }
 
   /** Quotes the words for a POSIX shell. */
-  static String commandLine(List<String> words) {
+  public static String commandLine(List<String> words) {
     return words.stream()
         .map(
             word -> word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
@@ -88,7 +90,12 @@ final class SshConnection implements RemoteShell {
     return commandLine(words);
   }
 
-  private Output ssh(List<String> arguments, byte[] input, Consumer<String> listener) {
+  /** Returns a command for the caller to start, which then has its streams. */
+  public ProcessBuilder process(List<String> remote) {
+    return new ProcessBuilder(command(List.of("--", destination, commandLine(remote))));
+  }
+
+  private List<String> command(List<String> arguments) {
     // ssh uses the first value of each option.
     List<String> command =
         new ArrayList<>(
@@ -96,10 +103,15 @@ final class SshConnection implements RemoteShell {
     command.addAll(options);
     DEFAULTS.forEach(option -> command.add("-o" + option));
     command.addAll(arguments);
+    return command;
+  }
+
+  private Output ssh(List<String> arguments, byte[] input, Consumer<String> listener) {
     // The shared connection would keep a pipe open.
     Path errors = directory.resolve("errors");
     try {
-      Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+      Process process =
+          new ProcessBuilder(command(arguments)).redirectError(errors.toFile()).start();
       CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
           .execute(process::destroy);
       Thread.ofVirtual().start(() -> write(process, input));

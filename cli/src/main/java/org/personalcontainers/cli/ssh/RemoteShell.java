@@ -1,11 +1,11 @@
-package org.personalcontainers.cli.install;
+package org.personalcontainers.cli.ssh;
 
 import java.util.List;
 import java.util.function.Consumer;
-import org.personalcontainers.cli.install.SshConnection.Output;
+import org.personalcontainers.cli.ssh.SshConnection.Output;
 
 /** Runs commands on one host. */
-interface RemoteShell extends AutoCloseable {
+public interface RemoteShell extends AutoCloseable {
   /** Secrets belong in the input, because other users can see the command on both machines. */
   Output run(List<String> command, byte[] input, Consumer<String> listener);
 

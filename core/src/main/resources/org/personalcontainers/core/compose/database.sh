@@ -49,6 +49,16 @@ mariadb_dump() {
 }
 mariadb_ready() { "$(command -v mariadb-admin || command -v mysqladmin)" --protocol=tcp --host=127.0.0.1 ping; }
 mariadb_load() { exec "$client" --user="$user" --binary-mode --max-allowed-packet=1G; }
+# The dump has replaced the users of the image's health check, whose file has a new password.
+mariadb_import() {
+  password=$(sed -n 's/^password=//p' /var/lib/mysql/.my-healthcheck.cnf 2>/dev/null)
+  {
+    cat
+    [ -z "$password" ] || [ "$user" != root ] || for host in localhost 127.0.0.1 ::1; do
+      printf "\nFLUSH PRIVILEGES; ALTER USER IF EXISTS healthcheck@'%s' IDENTIFIED BY '%s';\n" $host "$password"
+    done
+  } | mariadb_load
+}
 
 mongodb_login() { user=$(setting MONGO_INITDB_ROOT_USERNAME); }
 # The tools read the password from a file, because standard input can be the dump.
@@ -59,7 +69,7 @@ password: '$(setting MONGO_INITDB_ROOT_PASSWORD | sed "s/'/''/g")'
 END
 }
 mongodb_dump() { mongodb_run mongodump --archive; }
-mongodb_ready() { [ "$(cat /proc/1/comm)" = mongod ] && mongodb_run mongodump --archive --db=admin --collection=none; }
+mongodb_ready() { [ "$(cat "/proc/${SERVER_PID:-1}/comm")" = mongod ] && mongodb_run mongodump --archive --db=admin --collection=none; }
 mongodb_load() { mongodb_run mongorestore --archive --stopOnError; }
 
 "${1%_*}_login"

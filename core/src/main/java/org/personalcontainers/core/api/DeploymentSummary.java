@@ -1,0 +1,38 @@
+package org.personalcontainers.core.api;
+
+import java.util.List;
+
+/**
+ * What a deployment means for the user.
+ *
+ * @param urls the HTTPS addresses
+ * @param ports the published ports, such as 53/udp
+ */
+public record DeploymentSummary(
+    List<String> urls, List<String> ports, Failover failover, Backup backup) {
+  public DeploymentSummary {
+    urls = List.copyOf(urls);
+    ports = List.copyOf(ports);
+  }
+
+  /** Whether the stack is set up to run again after the loss of any node, or why not. */
+  public enum Failover {
+    YES,
+    TOO_FEW_NODES,
+    LOCAL_DATA,
+    CONSTRAINT,
+    /** It uses storage that the cluster does not manage. */
+    UNKNOWN
+  }
+
+  /** How much of the stack's data the scheduled backups save. */
+  public enum Backup {
+    ALL,
+    PART,
+    /** No mount can be backed up. */
+    NONE,
+    /** Backups are not set up, or are paused. */
+    OFF,
+    NO_DATA
+  }
+}
