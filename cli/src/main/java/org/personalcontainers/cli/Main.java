@@ -3,6 +3,8 @@ package org.personalcontainers.cli;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,17 +19,19 @@ public final class Main {
   public static void main(String[] args) {
     CliConsole console = console();
     ExitCode code = checkOutput(run(List.of(args), console), console);
-    console.err().flush();
+
     // No cleanup is needed, and halting skips the JVM's shutdown sequence.
     Runtime.getRuntime().halt(code.number());
   }
 
   public static CliConsole console() {
-    return new CliConsole(
-        System.in,
-        stream(FileDescriptor.out),
-        stream(FileDescriptor.err),
-        CliEnvironment.ofProcess());
+    // Always UTF-8, regardless of the locale, because names and files are UTF-8.
+    PrintStream out =
+        new PrintStream(
+            new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
+            false,
+            StandardCharsets.UTF_8);
+    return new CliConsole(System.in, out, errorsAfter(out), CliEnvironment.ofProcess());
   }
 
   public static ExitCode run(List<String> args, CliConsole console) {
@@ -53,9 +57,16 @@ public final class Main {
     return code;
   }
 
-  /** Always uses UTF-8, regardless of the locale, because names and files are UTF-8. */
-  private static PrintStream stream(FileDescriptor descriptor) {
-    return new PrintStream(
-        new BufferedOutputStream(new FileOutputStream(descriptor)), false, StandardCharsets.UTF_8);
+  /** Progress must appear at once, and after the output that was printed before it. */
+  private static PrintStream errorsAfter(PrintStream out) {
+    OutputStream errors =
+        new FileOutputStream(FileDescriptor.err) {
+          @Override
+          public void write(byte[] bytes, int offset, int length) throws IOException {
+            out.flush();
+            super.write(bytes, offset, length);
+          }
+        };
+    return new PrintStream(errors, true, StandardCharsets.UTF_8);
   }
 }
