@@ -1,6 +1,7 @@
 package org.personalcontainers.gluster.host;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.VolumeName;
 
@@ -9,6 +10,30 @@ import org.personalcontainers.core.spec.VolumeName;
  */
 final class LookupMount {
   private LookupMount() {}
+
+  /**
+   * Without client quorum, a GFID also resolves if only one brick has it. This mount changes
+   * nothing.
+   */
+  static List<String> withoutQuorum(VolumeName volume, String mountPoint) {
+    return Stream.of(
+            Stream.of(
+                "glusterfs",
+                "--volfile-server=localhost",
+                "--volfile-id=" + volume,
+                "--read-only",
+                "--aux-gfid-mount",
+                "--fuse-mountopts=nosuid,nodev"),
+            Stream.of(
+                    "quorum-type=none",
+                    "data-self-heal=off",
+                    "metadata-self-heal=off",
+                    "entry-self-heal=off")
+                .map(option -> "--xlator-option=*-replicate-*." + option),
+            Stream.of(mountPoint))
+        .flatMap(part -> part)
+        .toList();
+  }
 
   /** Only a client with a special ID can look up the shards of the block store. */
   static List<String> command(VolumeName volume, String mountPoint) {

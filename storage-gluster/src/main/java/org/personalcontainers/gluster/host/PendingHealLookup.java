@@ -1,6 +1,7 @@
 package org.personalcontainers.gluster.host;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.VolumeName;
 
 /**
@@ -29,14 +31,31 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
 
   /** Looks up each file by name, in a temporary mount that can resolve GFIDs to paths. */
   void lookUp(VolumeName volume) {
-    Set<String> files = pendingFiles(volume);
+    List<String> files = pendingFiles(volume).stream().limit(MAX_FILES).toList();
+    String mount = MOUNT_ROOT + volume;
     if (!files.isEmpty()) {
-      String mount = MOUNT_ROOT + volume;
-      runner.run(TIMEOUT, List.of("umount", "--lazy", mount));
-      if (tryMount(volume, mount)) {
-        files.stream().limit(MAX_FILES).forEach(file -> lookUp(mount, file));
-      }
-      runner.run(TIMEOUT, List.of("umount", "--lazy", mount));
+      withMount(mount, LookupMount.command(volume, mount), () -> lookUp(volume, mount, files));
+    }
+  }
+
+  /**
+   * A file is on only one brick if that brick lost its deletion, or the others lost its creation.
+   */
+  private void lookUp(VolumeName volume, String mount, List<String> files) {
+    List<String> unresolved = new ArrayList<>();
+    for (String file : files) {
+      resolvePath(mount, file)
+          .ifPresentOrElse(path -> stat(mount + path), () -> unresolved.add(file));
+    }
+    // A deleted image or shard of the block store must not come back.
+    if (!unresolved.isEmpty() && !volume.equals(BlockVolumeName.STORE)) {
+      String resolver = mount + ".paths";
+      withMount(
+          resolver,
+          LookupMount.withoutQuorum(volume, resolver),
+          () ->
+              unresolved.forEach(
+                  file -> resolvePath(resolver, file).ifPresent(path -> stat(mount + path))));
     }
   }
 
@@ -54,15 +73,17 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private boolean tryMount(VolumeName volume, String mount) {
-
-    return outputOf(TIMEOUT, List.of("mkdir", "-p", mount)).isPresent()
-        && outputOf(TIMEOUT, LookupMount.command(volume, mount)).isPresent();
+  private void withMount(String mount, List<String> command, Runnable action) {
+    runner.run(TIMEOUT, List.of("umount", "--lazy", mount));
+    if (outputOf(TIMEOUT, List.of("mkdir", "-p", mount)).isPresent()
+        && outputOf(TIMEOUT, command).isPresent()) {
+      action.run();
+    }
+    runner.run(TIMEOUT, List.of("umount", "--lazy", mount));
   }
 
-  private void lookUp(String mount, String file) {
-    resolvePath(mount, file)
-        .ifPresent(name -> runner.run(LOOKUP_TIMEOUT, List.of("stat", "--", mount + name)));
+  private void stat(String path) {
+    runner.run(LOOKUP_TIMEOUT, List.of("stat", "--", path));
   }
 
   private Optional<String> resolvePath(String mount, String file) {

@@ -31,6 +31,7 @@ class PendingHealLookupTest {
         .respond("volume heal data", "Launching heal operation has been successful")
         .respond("mkdir", "")
         .respond("umount", "")
+        .respond("quorum-type=none", "")
         .respond("mount -t glusterfs", "")
         .respond("stat -- ", "");
   }
@@ -118,5 +119,18 @@ class PendingHealLookupTest {
     adapters.getFirst().heal(new VolumeName("data"));
 
     assertInstanceOf(Fact.Known.class, observed.getFirst());
+  }
+
+  @Test
+  void resolvesFileOnOneBrickWithoutQuorumAndLooksItUpWithQuorum() {
+    pending(gfidEntry(GFID));
+    runner.respond(
+        MOUNT + "/.gfid/", new CommandRunner.Exited(1, "", "Transport endpoint is not connected"));
+    runner.respond(MOUNT + ".paths/.gfid/" + GFID, "/deleted/note");
+
+    gluster.heal(new VolumeName("data"));
+
+    assertEquals(
+        List.of("stat -- " + MOUNT + "/deleted/note"), runner.executedMatching("stat -- "));
   }
 }
