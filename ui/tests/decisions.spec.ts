@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
 import { checkScreen, logIn, on, test } from "./lab";
 
-// WebUiOnNodesTest has put app.yml into split-brain, and has given pi4 and pi5 a key for one node.
+// WebUiOnNodesTest has put app.yml into split-brain.
 const SLOW = { timeout: 180_000 };
 
 test("resolves a split-brain after an approval", async ({ page }) => {
@@ -21,13 +21,4 @@ test("resolves a split-brain after an approval", async ({ page }) => {
 
   await expect(page.getByRole("heading", { name: /docker/ })).toContainText("Healthy", SLOW);
   await expect.poll(() => on("pi3", "tail", "-n", "1", "/opt/docker/app.yml").trim()).toBe("pi2");
-});
-
-test("admits a node that asks to join", async ({ page }) => {
-  await logIn(page);
-  await expect(page.getByText(/pi[45] at .* asks to join/)).toBeVisible(SLOW);
-  await checkScreen(page, "overview-waiting");
-  await page.getByRole("button", { name: "Admit" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Admit" }).click();
-  await expect(page.getByRole("article").filter({ hasText: "Ready" })).toHaveCount(5, SLOW);
 });

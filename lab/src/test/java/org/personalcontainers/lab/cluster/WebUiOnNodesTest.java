@@ -44,9 +44,11 @@ class WebUiOnNodesTest {
                       node.run("sh", "-c", "test -s /gluster/volumes/docker/brick.*/app.yml").ok());
         });
     SplitBrainInjector.inject(lab.nodes(), "hostname >> app.yml; diverge app.yml $DATA");
+    browser.run("tests/decisions.spec.ts");
+
     lab.node("pi1").shell(USE_SINGLE_USE_KEY);
     lab.addNodes(2);
     bootstrapper.writeJoinFiles();
-    browser.run("tests/decisions.spec.ts");
+    browser.run("tests/admission.spec.ts");
   }
 }

@@ -49,7 +49,7 @@ public record VolumeHealService(ApiContext context) {
           remedy);
     }
     long deadline = System.nanoTime() + OBSERVATION_TIMEOUT.toNanos();
-    while (input.volume(volume).isEmpty() && System.nanoTime() < deadline) {
+    while (!isObserved(input, volume) && System.nanoTime() < deadline) {
       context.cluster().awaitChange(context.cluster().changes(), Duration.ofSeconds(1));
       input = context.snapshot().input();
     }
@@ -69,6 +69,12 @@ public record VolumeHealService(ApiContext context) {
       }
     }
     return input;
+  }
+
+  /** A busy node can be missing from one round of observations. */
+  private static boolean isObserved(PlanningInput input, VolumeName volume) {
+    return input.volume(volume).isPresent()
+        && bricks(input, volume).stream().allMatch(brick -> input.status(brick.node()).isPresent());
   }
 
   /** Returns the bricks in Gluster's order. */
