@@ -190,6 +190,8 @@ class DevicesOnNodesTest {
   void reportsMissingDeviceAndFollowsItWithBlockVolume() {
     pi2.shell("rm -r /dev/serial /dev/ttyUSB*");
     assertTrue(awaitOutput("cluster status", "DEVICE_MISSING").contains(STICK));
+    // A drain does not wait for a service that no node can run.
+    pi1.outputWithin(Duration.ofMinutes(5), "pcctl", "node", "reboot", "pi3", "--force", "--yes");
     plug(pi3, "ttyUSB0");
     awaitStarts(pi3, "pi2", "pi2", "pi3");
     awaitOutput("cluster status", "HEALTHY");
