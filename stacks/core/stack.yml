@@ -2,6 +2,7 @@
 # cluster.yml lists some. It routes requests to services by their standard Traefik labels.
 x-catalogue: {title: Traefik, category: Ingress, tested: true}
 x-settings:
+  APP_NETWORKS: {type: number, default: 24}
   TRAEFIK_VERSION: {default: v3.7.15}
   DOMAIN:
     type: domain
@@ -95,6 +96,8 @@ services:
         # The cluster sets this label to false on nodes that are not ingress nodes.
         constraints: [node.labels.org.personalcontainers.ingress != false]
       labels:
+        # The cluster attaches this many networks, one for each isolated stack.
+        org.personalcontainers.app-networks: ${APP_NETWORKS}
         prometheus.io/scrape: "true"
         prometheus.io/port: "8080"
         # The dashboard at admin.DOMAIN, enabled only if DOMAIN and DASHBOARD_AUTH are set.

@@ -23,7 +23,7 @@ services:
       - {source: config, target: /etc/gitea/app.ini}
       - {source: start, target: /start.sh}
     secrets: [admin_password]
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     ports: ["${SSH_PORT}:2222"]
     volumes:
       - data:/var/lib/gitea
@@ -36,7 +36,7 @@ services:
       resources:
         limits: {memory: "${GITEA_MEMORY}"}
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 volumes:
   data: {x-size: "${VOLUME_SIZE}"}
 configs:

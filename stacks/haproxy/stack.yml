@@ -2,6 +2,7 @@
 # every ingress node, and routes requests to services by their Traefik labels.
 x-catalogue: {title: HAProxy, category: Ingress, tested: true}
 x-settings:
+  APP_NETWORKS: {type: number, default: 24}
   HAPROXY_VERSION: {default: 3.0.25-alpine}
 services:
   haproxy:
@@ -54,6 +55,8 @@ services:
       resources:
         limits: {memory: 256M}
       labels:
+        # The cluster attaches this many networks, one for each isolated stack.
+        org.personalcontainers.app-networks: ${APP_NETWORKS}
         prometheus.io/scrape: "true"
         prometheus.io/port: "8404"
 configs:

@@ -20,7 +20,7 @@ services:
     command: [httpd-foreground, -f, /usr/local/apache2/conf/stack.conf]
     configs:
       - {source: httpd, target: /usr/local/apache2/conf/stack.conf}
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     volumes:
       - ${HTTPD_FILES}:/usr/local/apache2/htdocs:ro
     deploy:
@@ -39,7 +39,7 @@ services:
         - traefik.http.middlewares.${PCCTL_STACK:-httpd}-hsts.headers.stsseconds=15552000
         - traefik.http.services.${PCCTL_STACK:-httpd}.loadbalancer.server.port=80
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 configs:
   httpd:
     content: ${HTTPD_CONFIG}

@@ -8,7 +8,7 @@ x-settings:
   MOSQUITTO_VERSION: {default: 2.1.2-alpine}
 x-notes: |
   Connect to mqtt://NODE:${MQTT_PORT} as admin, with the password ADMIN_PASSWORD.
-  Services on the network proxy_traefik connect to ${PCCTL_STACK:-mosquitto}_broker:1883.
+  Services on the network ${PCCTL_STACK:-mosquitto}_clients connect to ${PCCTL_STACK:-mosquitto}_broker:1883.
 services:
   broker:
     image: eclipse-mosquitto:${MOSQUITTO_VERSION}
@@ -18,7 +18,7 @@ services:
       - {source: config, target: /mosquitto/config/mosquitto.conf}
       - {source: start, target: /start.sh}
     secrets: [admin_password]
-    networks: [proxy_traefik]
+    networks: [clients]
     ports: ["${MQTT_PORT}:1883"]
     volumes:
       - data:/mosquitto/data
@@ -30,7 +30,7 @@ services:
       resources:
         limits: {memory: 128M}
 networks:
-  proxy_traefik: {external: true}
+  clients: {}
 volumes:
   data: {x-size: "${VOLUME_SIZE}"}
 configs:

@@ -22,7 +22,7 @@ services:
       - {source: parent, target: /etc/netdata/netdata.conf}
       - {source: receive, target: /etc/netdata/stream.conf}
     volumes: [parent:/var/lib/netdata, metrics:/var/cache/netdata]
-    networks: [default, proxy_traefik]
+    networks: [default, proxy_isolated]
     deploy:
       resources: {limits: {memory: 384M}}
       labels:
@@ -103,4 +103,4 @@ volumes:
   metrics: {x-storage: local}
   agent: {}
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}

@@ -24,7 +24,7 @@ services:
     configs:
       - {source: settings, target: /etc/node-red/settings.js}
     secrets: [admin_hash]
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     volumes:
       - data:/data
     labels:
@@ -40,7 +40,7 @@ services:
       labels:
         - traefik.http.routers.${PCCTL_STACK:-application}.entrypoints=${PCCTL_ADMIN_ENTRYPOINT:-websecure}
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 volumes:
   data: {x-size: "${VOLUME_SIZE}"}
 configs:

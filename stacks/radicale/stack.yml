@@ -26,7 +26,7 @@ services:
     configs:
       - {source: config, target: /etc/radicale/config}
     secrets: [admin_hash]
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     volumes:
       - data:/var/lib/radicale
     healthcheck:
@@ -37,7 +37,7 @@ services:
       resources:
         limits: {memory: 256M}
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 volumes:
   data: {x-size: "${VOLUME_SIZE}"}
 configs:

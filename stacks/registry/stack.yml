@@ -32,7 +32,7 @@ services:
       - {source: config, target: /etc/registry/config.yml}
       - {source: run, target: /etc/registry/run.sh}
     secrets: [admin_hash]
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     volumes:
       # Images are plain files, so the registry can move to another node with the shared volume.
       - ${REGISTRY_FILES}:/var/lib/registry
@@ -54,7 +54,7 @@ services:
         - traefik.http.routers.${PCCTL_STACK:-registry}.entrypoints=${ENTRYPOINT}
         - traefik.http.services.${PCCTL_STACK:-registry}.loadbalancer.server.port=5000
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 configs:
   config: {file: ./config.yml}
   run: {file: ./run.sh}

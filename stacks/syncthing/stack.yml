@@ -32,7 +32,7 @@ services:
     configs:
       - {source: start, target: /start.sh}
     secrets: [admin_password]
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     x-lan-address: ${LAN_ADDRESS}
     ports: ["${SYNC_PORT}:22000"]
     volumes:
@@ -52,7 +52,7 @@ services:
       labels:
         - traefik.http.routers.${PCCTL_STACK:-application}.entrypoints=${PCCTL_ADMIN_ENTRYPOINT:-websecure}
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 volumes:
   state: {x-size: "${VOLUME_SIZE}"}
 configs:

@@ -24,7 +24,7 @@ services:
     configs:
       - {source: config, target: /verdaccio/conf/config.yaml}
     secrets: [admin_hash]
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     volumes:
       - storage:/verdaccio/storage
     healthcheck:
@@ -40,7 +40,7 @@ services:
         - traefik.http.routers.${PCCTL_STACK:-verdaccio}.entrypoints=${PCCTL_ADMIN_ENTRYPOINT:-websecure}
         - traefik.http.services.${PCCTL_STACK:-verdaccio}.loadbalancer.server.port=4873
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 volumes:
   storage: {}
 configs:

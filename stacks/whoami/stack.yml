@@ -13,7 +13,7 @@ x-settings:
 services:
   whoami:
     image: traefik/whoami:${WHOAMI_VERSION}
-    networks: [proxy_traefik]
+    networks: [proxy_isolated]
     deploy:
       replicas: ${WHOAMI_REPLICAS}
       resources:
@@ -30,4 +30,4 @@ services:
         - traefik.http.middlewares.${PCCTL_STACK:-whoami}-hsts.headers.stsseconds=15552000
         - traefik.http.services.${PCCTL_STACK:-whoami}.loadbalancer.server.port=80
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}

@@ -12,6 +12,7 @@ x-settings:
   ZIGBEE_BAUDRATE: {type: number, default: 115200}
   ZIGBEE_RTSCTS: {type: flag, default: "no"}
   MQTT_SERVER: {default: "mqtt://mosquitto_broker:1883"}
+  MQTT_NETWORK: {default: mosquitto_clients}
   MQTT_USER: {default: admin}
   MQTT_PASSWORD:
     type: secret
@@ -48,7 +49,7 @@ services:
     configs:
       - {source: preload, target: /etc/stack/preload.cjs}
     secrets: [mqtt_password, frontend_token]
-    networks: [proxy_traefik]
+    networks: [mqtt, proxy_isolated]
     volumes:
       - data:/app/data
     # It backs up the adapter when it stops.
@@ -67,7 +68,10 @@ services:
       labels:
         - traefik.http.routers.${PCCTL_STACK:-application}.entrypoints=${PCCTL_ADMIN_ENTRYPOINT:-websecure}
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
+  mqtt:
+    name: ${MQTT_NETWORK:-${PCCTL_STACK:-zigbee2mqtt}_mqtt}
+    external: ${MQTT_NETWORK:+true}
 volumes:
   data: {x-size: 1G}
 configs:

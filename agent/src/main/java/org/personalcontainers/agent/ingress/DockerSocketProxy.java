@@ -141,7 +141,7 @@ public final class DockerSocketProxy implements RequestHandler {
     checkNoFilters(request);
     Fact<RoutingSnapshot> snapshot = snapshots.forNewPass();
     return passes.tryStart()
-        ? list(snapshot, RoutingSnapshot::services, service -> true)
+        ? list(snapshot, it -> it.services().stream().map(new TraefikLabelRewriter()::rewrite).toList(), service -> true)
         : ServerResponse.error(ErrorCode.UNAVAILABLE, "the agent on this node is shutting down");
   }
 

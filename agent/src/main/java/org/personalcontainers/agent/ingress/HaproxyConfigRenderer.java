@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.ingress;
 
+import org.personalcontainers.core.compose.IngressNetworks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ final class HaproxyConfigRenderer {
   private static List<Backend> backends(RoutingSnapshot snapshot) {
     List<Backend> backends = new ArrayList<>();
     for (ObjectNode service : snapshot.services()) {
-      SortedMap<String, String> servers = servers(snapshot, RoutingSnapshot.text(service, "ID"));
+      SortedMap<String, String> servers = servers(snapshot, RoutingSnapshot.text(service, "ID"), service.at("/Spec/Labels").path(IngressNetworks.LABEL).asText(IngressNetworks.SHARED));
       String name = RoutingSnapshot.text(service.path("Spec"), "Name");
       if (!servers.isEmpty()) {
         routes(service)
@@ -105,10 +106,10 @@ final class HaproxyConfigRenderer {
     }
   }
 
-  private static SortedMap<String, String> servers(RoutingSnapshot snapshot, String service) {
+  private static SortedMap<String, String> servers(RoutingSnapshot snapshot, String service, String networkName) {
     Set<String> networks =
         snapshot.networks().stream()
-            .filter(network -> RoutingSnapshot.text(network, "Name").equals(AppComposeFile.NETWORK))
+            .filter(network -> RoutingSnapshot.text(network, "Name").equals(networkName))
             .map(network -> RoutingSnapshot.text(network, "Id"))
             .collect(Collectors.toSet());
     SortedMap<String, String> servers = new TreeMap<>();

@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.app;
 
+import org.personalcontainers.cli.stack.AccessOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -52,7 +53,7 @@ record AppArguments(Invocation cli) {
         value(AppOptions.AUTO_UPDATE),
         value(AppOptions.AUTO_UPDATE_INTERVAL),
         list(values(AppOptions.PUBLISH), AppOptions.PUBLISH_RM),
-        list(values(AppOptions.SECRET), AppOptions.SECRET_RM));
+        list(values(AppOptions.SECRET), AppOptions.SECRET_RM), Optional.of(AccessOptions.read(cli)));
   }
 
   /** Prints the compose file that the manager would generate. */

@@ -31,7 +31,7 @@ public final class ComposeVariables {
     List<VariableValues> layers = new ArrayList<>();
     layers.add(profiles(String.join(",", cli.option(VariableOptions.PROFILE, NONE))));
     layers.add(domains(cli.option(VariableOptions.DOMAIN, NONE)));
-    layers.add(storage(cli.option(VariableOptions.STORAGE, NONE)));
+    layers.add(AccessOptions.read(cli).toValues());layers.add(storage(cli.option(VariableOptions.STORAGE, NONE)));
     layers.add(parseAssignments(cli.option(VariableOptions.SET, NONE)));
     layers.add(
         profiles(cli.console().environment().variable(VariableName.PROFILES.value()).orElse("")));

@@ -25,7 +25,7 @@ public final class VariableOptions {
             "SOURCE[=KIND]",
             "Put a mount on block, shared or local storage, or leave it external; kept for later deployments",
             STORAGE)
-        .repeatable("NAME=VALUE", "Set a variable; overrides env files", SET)
+        .with(AccessOptions::addTo).repeatable("NAME=VALUE", "Set a variable; overrides env files", SET)
         .repeatable("FILE", "Read variables from a file; overrides .env", FILE)
         .repeatable(
             "NAME", "Enable the services of a profile (default: COMPOSE_PROFILES)", PROFILE);

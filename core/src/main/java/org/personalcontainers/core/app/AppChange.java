@@ -1,5 +1,6 @@
 package org.personalcontainers.core.app;
 
+import org.personalcontainers.core.compose.AccessChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public record AppChange(
     Optional<String> autoUpdate,
     Optional<String> autoUpdateInterval,
     Optional<ListChange> publish,
-    Optional<ListChange> secrets) {
+    Optional<ListChange> secrets, Optional<AccessChange> access) {
   /** Removes items, then adds items. An added item replaces the one with the same key. */
   public record ListChange(List<String> add, List<String> remove) {
     public ListChange {
@@ -155,8 +156,7 @@ public record AppChange(
         cpus,
         autoUpdate,
         autoUpdateInterval,
-        publish,
-        secrets);
+        publish, secrets, access);
   }
 
   /** Returns the values that this change sets. */

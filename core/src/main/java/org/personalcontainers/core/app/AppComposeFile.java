@@ -1,5 +1,6 @@
 package org.personalcontainers.core.app;
 
+import org.personalcontainers.core.compose.IngressNetworks;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -33,9 +34,6 @@ import org.personalcontainers.core.spec.tree.YamlScalars;
  * handwritten file.
  */
 public final class AppComposeFile {
-  /** The network that connects the ingress to the services behind it. */
-  public static final String NETWORK = "proxy_traefik";
-
   /** The name of an app's only service. */
   public static final String SERVICE = "app";
 
@@ -73,7 +71,7 @@ public final class AppComposeFile {
       app.secrets().forEach(name -> lines.add("      - " + escape(name.value())));
     }
     if (app.web().isPresent()) {
-      lines.add("    networks: [" + NETWORK + "]");
+      lines.add("    networks: [" + IngressNetworks.ISOLATED + "]");
     }
     lines.add("    deploy:");
     lines.add("      replicas: " + app.replicas());
@@ -89,7 +87,7 @@ public final class AppComposeFile {
     }
     if (app.web().isPresent()) {
       lines.add("networks:");
-      lines.add("  " + NETWORK + ": {external: true}");
+      lines.add("  " + IngressNetworks.ISOLATED + ": {external: true}");
     }
     addVolumes(lines, app);
     if (!app.secrets().isEmpty()) {
@@ -161,7 +159,7 @@ public final class AppComposeFile {
     String loadBalancer = "traefik.http.services." + app.name() + ".loadbalancer";
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("traefik.enable", "true");
-    labels.put("traefik.swarm.network", NETWORK);
+    
     labels.put(router + ".rule", rule(web));
     labels.put(router + ".entrypoints", web.entryPoint().label());
     labels.put(router + ".tls", "true");

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.check;
 
+import org.personalcontainers.core.compose.IngressNetworks;
 import static org.personalcontainers.core.check.PlanInvariant.NOT_IN_SPEC;
 
 import java.util.Optional;
@@ -216,7 +217,7 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   }
 
   private void requireNetwork(Step step, NetworkName name) {
-    if (!context.spec().networks().containsKey(name)) {
+    if (!context.spec().networks().containsKey(name) && IngressNetworks.number(name.value()).isEmpty()) {
       violations.add(NOT_IN_SPEC, step, "network " + name + " is not in cluster.yml");
     }
   }

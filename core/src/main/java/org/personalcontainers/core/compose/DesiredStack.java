@@ -24,6 +24,7 @@ public sealed interface DesiredStack {
    * @param blockVolumes empty if the stack has none
    * @param dependencies what each service waits for; empty if all start at once
    * @param hostAccess the devices and LAN addresses of the services; empty if there are none
+   * @param ingressNetwork its number in the pool of {@link IngressNetworks}; an ingress stack has all networks up to it
    */
   record Running(
       ContentHash content,
@@ -35,7 +36,7 @@ public sealed interface DesiredStack {
       Optional<List<Instant>> earlierUpdates,
       Optional<List<BlockVolumeGroup>> blockVolumes,
       Optional<SortedMap<ServiceName, List<ServiceDependency>>> dependencies,
-      Optional<SortedMap<ServiceName, HostAccess>> hostAccess)
+      Optional<SortedMap<ServiceName, HostAccess>> hostAccess, Optional<Integer> ingressNetwork)
       implements DesiredStack {
     public Running {
       services = SortedCopies.copy(services);
@@ -50,7 +51,7 @@ public sealed interface DesiredStack {
           content,
           services,
           since,
-          Optional.empty(),
+          Optional.empty(), Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -70,7 +71,7 @@ public sealed interface DesiredStack {
           earlierUpdates,
           blockVolumes,
           dependencies,
-          hostAccess);
+          hostAccess, ingressNetwork);
     }
 
     public Running withLastGoodRevision(Optional<Integer> revision) {
@@ -84,7 +85,7 @@ public sealed interface DesiredStack {
           earlierUpdates,
           blockVolumes,
           dependencies,
-          hostAccess);
+          hostAccess, ingressNetwork);
     }
 
     public Running withBlockVolumes(List<BlockVolumeGroup> groups) {
@@ -98,7 +99,7 @@ public sealed interface DesiredStack {
           earlierUpdates,
           Optional.of(groups),
           dependencies,
-          hostAccess);
+          hostAccess, ingressNetwork);
     }
 
     public Running withDependencies(SortedMap<ServiceName, List<ServiceDependency>> all) {
@@ -112,7 +113,7 @@ public sealed interface DesiredStack {
           earlierUpdates,
           blockVolumes,
           Optional.of(all),
-          hostAccess);
+          hostAccess, ingressNetwork);
     }
 
     public Running withHostAccess(SortedMap<ServiceName, HostAccess> all) {
@@ -125,9 +126,11 @@ public sealed interface DesiredStack {
           gate,
           earlierUpdates,
           blockVolumes,
-          dependencies,
-          Optional.of(all));
-    }
+          dependencies, Optional.of(all), ingressNetwork);}
+
+public Running withIngressNetwork(Optional<Integer> number) {
+  return new Running(content, services, since, settings, lastGoodRevision, gate, earlierUpdates, blockVolumes, dependencies, hostAccess, number);
+}
 
     public List<ServiceDependency> dependenciesOf(ServiceName service) {
       return dependencies.map(all -> all.get(service)).orElse(List.of());
@@ -148,7 +151,7 @@ public sealed interface DesiredStack {
           earlierUpdates,
           blockVolumes,
           dependencies,
-          hostAccess);
+          hostAccess, ingressNetwork);
     }
 
     /** Records the state of the stack before this deployment. */
@@ -163,7 +166,7 @@ public sealed interface DesiredStack {
           Optional.of(List.copyOf(updates)).filter(list -> !list.isEmpty()),
           blockVolumes,
           dependencies,
-          hostAccess);
+          hostAccess, ingressNetwork);
     }
 
     public boolean hasPassed() {

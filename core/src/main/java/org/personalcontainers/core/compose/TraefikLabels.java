@@ -1,5 +1,6 @@
 package org.personalcontainers.core.compose;
 
+import org.personalcontainers.core.spec.StackName;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,19 @@ public final class TraefikLabels {
       Pattern.compile("(?:%1$s|\\(%1$s\\))(?:\\|\\|(?:%1$s|\\(%1$s\\)))*+".formatted(TERM));
 
   private TraefikLabels() {}
+
+/** Returns whether Traefik reads the labels of the service. */
+public static boolean isEnabled(Map<String, String> labels) {
+  return Set.of("1", "t", "true").contains(lowerCase(labels.getOrDefault("traefik.enable", "")));
+}
+
+/** Returns the addresses outside the stack to which the labels make the ingress send requests. */
+public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, String> labels) {
+  return labels.entrySet().stream()
+      .filter(label -> lowerCase(label.getKey()).endsWith(".forwardauth.address"))
+      .map(Map.Entry::getValue)
+      .filter(address -> !address.matches("https?://(tasks\\.)?" + stack + "_[\\w-]+(:[0-9]+)?(/.*)?"));
+}
 
   /**
    * Returns the host names, and the routers, services and middlewares that the labels define or

@@ -25,8 +25,11 @@ public record VariableName(String value) implements StringValue<VariableName> {
   /** The comma-separated values of {@code --storage}. */
   public static final VariableName STORAGE = new VariableName("PCCTL_STORAGE");
 
-  /** The variables that a deployment takes from the previous one, unless it sets them. */
-  public static final List<VariableName> KEPT = List.of(DOMAINS, STORAGE);
+  /** The comma-separated values of {@code --network}. */
+public static final VariableName NETWORKS = new VariableName("PCCTL_NETWORKS");
+
+/** The variables that a deployment takes from the previous one, unless it sets them. */
+  public static final List<VariableName> KEPT = List.of(DOMAINS, STORAGE, NETWORKS);
 
   public VariableName {
     if (value.length() > MAX_LENGTH) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.manager.cluster.spec.SpecStackDeployer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -71,7 +72,8 @@ import org.personalcontainers.transport.identity.RevokedKeys;
 
 /** The services that a manager runs once it has a store. */
 final class ClusterRuntime implements AutoCloseable {
-  private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration POOL_INTERVAL = Duration.ofSeconds(5);
+private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
   private static final Duration REGISTRY_RETRY_DELAY = Duration.ofSeconds(10);
 
   private final RaftStoreFactory.OpenStore opened;
@@ -207,7 +209,7 @@ final class ClusterRuntime implements AutoCloseable {
             "schedule maintenance",
             observers.log(),
             new MaintenanceScheduler(service)::runPass),
-        PeriodicTask.every(
+        PeriodicTask.every(POOL_INTERVAL, "add networks to the ingress", observers.log(), () -> SpecStackDeployer.enlargeIngressPool(context)),PeriodicTask.every(
             PushedImages.INTERVAL,
             "load pushed images",
             observers.log(),

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.server;
 
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -94,7 +95,7 @@ final class StoredStateSamplesTest {
           json("findings", OpenFindingsRecord.class),
           json("history", RevisionList.Revision.class),
           json("image-update", ImageUpdateRecord.class),
-          text("invited", MemberId::parse),
+          json("ingress-network", IngressNetworkAssignments.Assignment.class),text("invited", MemberId::parse),
           json("jobs", JobList.class),
           json("catalogue", Catalogue.Directory.class),
           json("key", JoinKeyRecord.class),

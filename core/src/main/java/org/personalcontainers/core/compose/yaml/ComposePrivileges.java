@@ -1,5 +1,10 @@
 package org.personalcontainers.core.compose.yaml;
 
+import org.personalcontainers.core.compose.SharedResource;
+import org.personalcontainers.core.compose.IngressNetworks;
+import java.util.regex.Matcher;
+import java.util.LinkedHashSet;
+import org.personalcontainers.core.spec.InvalidValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +59,10 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   private static final Set<String> SAFE_MOUNT_TYPES = Set.of("volume", "bind", "tmpfs");
   private static final List<Range> INGRESS_PORTS = List.of(new Range(80, 80), new Range(443, 443));
 
-  private static final String INGRESS_NETWORK = "proxy_traefik";
+  
+/** The networks through which one stack lets others connect. */
+private static final Pattern STACK_NETWORK = Pattern.compile("(.+)_(clients|default)");
+
 
   private static final Pattern NODE_LOCAL_REGISTRY =
       Pattern.compile("((.*\\.)?localhost\\.?|(0|127|169\\.254)\\.[0-9.]+)(:[0-9]+)?");
@@ -90,28 +98,26 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
    * Returns what only an admin can add to an unprivileged stack: the cluster's networks other than
    * that of the ingress, NAS shares, and registries on a node's own addresses.
    */
-  public Set<String> shared(RenderedStack rendered) {
-    Set<String> found = new TreeSet<>();
+  public Set<SharedResource> shared(RenderedStack rendered) { Set<SharedResource> found = new LinkedHashSet<>();
     for (RenderedServices services : RenderedServices.parse(rendered.compose()).stream().toList()) {
       ComposeNode root = new ComposeNode(KeyPath.ROOT, services.file().document());
       StackNetworks.used(services.file()).stream()
-          .flatMap(key -> externalNames(root, key))
-          .filter(name -> !name.equals(INGRESS_NETWORK))
-          .forEach(name -> found.add("network " + name));
+          .filter(key -> !key.value().equals(IngressNetworks.ISOLATED)).flatMap(key -> externalNames(root, key)) .filter(name -> !name.equals(IngressNetworks.SHARED)) .forEach(name -> found.add(SharedResource.Kind.NETWORK.named(name)));
+services.file().services().values().stream().flatMap(service -> TraefikLabels.foreignAuthAddresses(stack, service.metadata().deployLabels())).forEach(address -> found.add(SharedResource.Kind.FORWARD_AUTH.named(address)));
       services.images().values().stream()
           .filter(image -> image.contains("/"))
           .map(image -> image.substring(0, image.indexOf('/')).toLowerCase(Locale.ROOT))
           .filter(host -> host.startsWith("[") || NODE_LOCAL_REGISTRY.matcher(host).matches())
-          .forEach(host -> found.add("registry " + host));
+          .forEach(host -> found.add(SharedResource.Kind.REGISTRY.named(host)));
       for (VolumeMount mount : VolumeMount.all(services.file(), stack)) {
         mount
             .mount()
             .share()
             .ifPresent(
                 share -> {
-                  found.add("share " + share);
+                  found.add(SharedResource.Kind.SHARE.named(share));
                   if (!mount.isReadOnly(services.file())) {
-                    found.add("write access to share " + share);
+                    found.add(SharedResource.Kind.WRITABLE_SHARE.named(share));
                   }
                 });
       }
@@ -119,7 +125,12 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
     return found;
   }
 
-  private static Stream<String> externalNames(ComposeNode root, ResourceName key) {
+  /** Returns the stack that has created this network for its clients. */
+public static Optional<StackName> providerOf(String network) {
+  return Optional.of(STACK_NETWORK.matcher(network)).filter(Matcher::matches).flatMap(it -> InvalidValueException.ifValid(() -> new StackName(it.group(1))));
+}
+
+private static Stream<String> externalNames(ComposeNode root, ResourceName key) {
     return root.descendant("networks", key.value()).filter(ComposeNode::isExternal).stream()
         .flatMap(network -> names(network, key).stream());
   }
@@ -257,7 +268,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   private Optional<String> networkDefinition(ComposeNode network, ResourceName key) {
     if (network.isExternal()) {
       return names(network, key).stream()
-          .filter(name -> !isClusterOverlay(name))
+          .filter(name -> !isClusterOverlay(name) && providerOf(name).isEmpty()).filter(name -> !key.value().equals(IngressNetworks.ISOLATED) || IngressNetworks.number(name).isEmpty())
           .findFirst()
           .map(name -> name + " is not an overlay network from cluster.yml");
     }

@@ -88,7 +88,7 @@ public final class ComposeYaml {
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(ImportedImages.apply(OnlyIfFilter.apply(document), all), all);
     Mapping chosen =
-        MountTranslator.apply(DomainRoutes.apply(routed, all, diagnostics), all, diagnostics);
+        MountTranslator.apply(NetworkAttachments.addRequested(DomainRoutes.apply(routed, all, diagnostics), all, diagnostics), all, diagnostics);
     Mapping translated =
         StackExtensions.withPrePull(translate(chosen, diagnostics), tree, normalizer);
     boolean isolated =

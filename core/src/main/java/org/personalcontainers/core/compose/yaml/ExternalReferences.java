@@ -1,5 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
+import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +34,7 @@ public final class ExternalReferences {
   public static List<Reference> of(ComposeFile file) {
     return Stream.of(
             find(file, Kind.NETWORK, StackNetworks::used)
-                .filter(found -> !PREDEFINED_NETWORKS.contains(found.resource().name())),
+                .filter(found -> !PREDEFINED_NETWORKS.contains(found.resource().name())).filter(found -> !found.path().last().equals(IngressNetworks.ISOLATED)),
             find(file, Kind.CONFIG, service -> service.references().configs()),
             find(file, Kind.SECRET, service -> service.references().secrets()))
         .flatMap(references -> references)

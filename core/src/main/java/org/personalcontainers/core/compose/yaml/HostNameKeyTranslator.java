@@ -1,5 +1,7 @@
 package org.personalcontainers.core.compose.yaml;
 
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ record HostNameKeyTranslator(
   private static final String PORT = "x-container-port";
   private static final String SERVICE = "application";
   private static final String NETWORKS = "networks";
-  private static final String NETWORK = "proxy_traefik";
+  
 
   YamlNode.Mapping translate(YamlNode.Mapping document, VariableValues values) {
     Optional<ComposeNode> names = read(HOST_NAMES, new ValueSchema.ListOf(ScalarType.TEXT));
@@ -70,21 +72,21 @@ record HostNameKeyTranslator(
     return labels;
   }
 
-  /** Adds the labels to a service, and attaches it to the network of the ingress. */
-  static YamlNode.Mapping withRoute(
-      YamlNode.Mapping document, String target, Map<String, String> labels) {
-    YamlNode.Mapping routed =
-        YamlTreeEdits.mapServices(
-            document,
-            (node, service) ->
-                node.path().equals(KeyPath.ROOT.key("services").key(target))
-                    ? YamlTreeEdits.update(
-                        attach(node, service),
-                        "deploy",
-                        deploy -> YamlTreeEdits.withSettings(deploy, "labels", labels))
-                    : service);
-    return YamlTreeEdits.update(routed, NETWORKS, HostNameKeyTranslator::declareNetwork);
-  }
+
+/** Adds the labels to a service, and attaches it to a network of the ingress. */
+static YamlNode.Mapping withRoute(YamlNode.Mapping document, String target, Map<String, String> labels) {
+  return YamlTreeEdits.updateService(
+      NetworkAttachments.attach(document, target, ingressNetwork(new ComposeNode(KeyPath.ROOT, document), target)),
+      target,
+      service -> YamlTreeEdits.update(service, "deploy", deploy -> YamlTreeEdits.withSettings(deploy, "labels", labels)));
+}
+
+/** Prometheus reaches the services that it scrapes on the shared network. */
+private static String ingressNetwork(ComposeNode root, String service) {
+  boolean isScraped = Stream.of(root.descendant("services", service, "labels"), root.descendant("services", service, "deploy", "labels"))
+      .anyMatch(labels -> "true".equals(ComposeLabels.of(labels).get("prometheus.io/scrape")));
+  return isScraped || root.descendant(NETWORKS, IngressNetworks.SHARED).isPresent() ? IngressNetworks.SHARED : IngressNetworks.ISOLATED;
+}
 
   private Optional<ComposeNode> read(String key, ValueSchema schema) {
     KeyPath path = KeyPath.ROOT.key(key);
@@ -102,25 +104,4 @@ record HostNameKeyTranslator(
     return text;
   }
 
-  /** A service without networks stays in the default network. */
-  private static YamlNode.Mapping attach(ComposeNode node, YamlNode.Mapping service) {
-    if (node.child(NETWORKS).map(ComposeNode::names).orElse(List.of()).isEmpty()) {
-      return YamlTreeEdits.withItem(
-          YamlTreeEdits.withItem(service, NETWORKS, ComposeReferenceCheck.DEFAULT_NETWORK),
-          NETWORKS,
-          NETWORK);
-    }
-    return YamlTreeEdits.child(service, NETWORKS).isPresent()
-        ? YamlTreeEdits.update(
-            service, NETWORKS, networks -> YamlTreeEdits.update(networks, NETWORK, same -> same))
-        : YamlTreeEdits.withItem(service, NETWORKS, NETWORK);
-  }
-
-  private static YamlNode.Mapping declareNetwork(YamlNode.Mapping networks) {
-    YamlNode external = new YamlNode.Scalar(networks.position(), "true", YamlNode.Style.PLAIN);
-    return networks.entry(NETWORK).isPresent()
-        ? networks
-        : YamlTreeEdits.update(
-            networks, NETWORK, network -> YamlTreeEdits.with(network, "external", external));
-  }
 }

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
+import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,7 @@ import org.personalcontainers.core.spec.InternalIngress;
  * They are only warnings, because the user may run a different Traefik.
  */
 record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
-  private static final String NETWORK = "proxy_traefik";
+  
   private static final String ROUTERS = "traefik.http.routers.";
   private static final String SERVER = ".loadbalancer.server.";
   private static final String ENTRY_POINT = "websecure";
@@ -130,9 +131,8 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
     if (!isReachable) {
       diagnostics.warn(
           networks.orElse(service),
-          "Traefik in the core stack can reach only services in the network " + NETWORK,
-          "add networks: [default, proxy_traefik] to the service, and networks: {proxy_traefik:"
-              + " {external: true}} at the top level");
+          "Traefik in the core stack can reach only services in the networks proxy_isolated and proxy_traefik",
+"add networks: [default, proxy_isolated] to the service, and networks: {proxy_isolated: {external: true}} at the top level");
     }
   }
 
@@ -149,7 +149,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
         .or(() -> external.flatMap(node -> node.child("name")))
         .flatMap(ComposeNode::text)
         .or(() -> external.map(_ -> key))
-        .filter(NETWORK::equals)
+        .filter(name -> name.equals(IngressNetworks.SHARED) || key.equals(IngressNetworks.ISOLATED))
         .isPresent();
   }
 }

@@ -1,5 +1,9 @@
 package org.personalcontainers.core.compose.yaml;
 
+import java.util.Collection;
+import org.personalcontainers.core.compose.ServiceName;
+import java.util.stream.Stream;
+import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -78,7 +82,18 @@ final class YamlTreeEdits {
     return update(document, "services", services -> update(services, name, change));
   }
 
-  /** Transforms each service of a document. The function gets it as a node and as a mapping. */
+  /** Removes labels of a service, and adds or replaces others. */
+static Mapping withDeployLabels(Mapping document, ServiceName service, Collection<String> removed, Map<String, String> added) {
+  return updateService(document, service.value(), it -> update(it, "deploy", deploy -> {
+    Mapping rest = deploy;
+    for (String name : Stream.concat(removed.stream(), added.keySet().stream()).toList()) {
+      rest = withoutSetting(rest, "labels", name);
+    }
+    return withSettings(rest, "labels", new TreeMap<>(added));
+  }));
+}
+
+/** Transforms each service of a document. The function gets it as a node and as a mapping. */
   static Mapping mapServices(Mapping document, BiFunction<ComposeNode, Mapping, Mapping> change) {
     Optional<Mapping> services = child(document, "services");
     if (services.isEmpty()) {

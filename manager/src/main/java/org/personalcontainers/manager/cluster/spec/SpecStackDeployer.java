@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.cluster.spec;
 
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.core.compose.IngressNetworks;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -140,7 +142,24 @@ public record SpecStackDeployer(
                 .deploy(runningIngress(state), state, "tracing stack"));
   }
 
-  private static List<StackName> runningIngress(ClusterState state) {
+  /** On the leader, redeploys an ingress that lacks the network of a stack. A failed attempt is not repeated. */
+public static void enlargeIngressPool(ApiContext context) throws InterruptedException {
+  StateChangeRequest change = state -> of(context, Collections.emptySortedMap(), new Attribution("cluster", context.clock().instant()))
+      .deploy(ingressToEnlarge(state.stacks()), state, "more app networks");
+  if (context.cluster().lastPass().filter(pass -> !ingressToEnlarge(pass.input().stacks()).isEmpty()).isPresent()
+      && change.apply(context.state()) instanceof Proposal.Accepted result
+      && ingressToEnlarge(result.state().stacks()).isEmpty()) {
+    context.changeReadingStore(change);
+  }
+}
+
+private static List<StackName> ingressToEnlarge(SortedMap<StackName, DesiredStack> stacks) {
+  return IngressNetworks.runningIngress(stacks)
+      .filter(name -> stacks.get(name) instanceof DesiredStack.Running run && run.rollback().isEmpty() && run.ingressNetwork().orElse(0) < IngressNetworks.highestInUse(stacks))
+      .stream().toList();
+}
+
+private static List<StackName> runningIngress(ClusterState state) {
     return state.stacks().get(StackCatalogue.CORE_STACK) instanceof DesiredStack.Running
         ? List.of(StackCatalogue.CORE_STACK)
         : List.of();
@@ -220,7 +239,7 @@ public record SpecStackDeployer(
               .filter(
                   last ->
                       !run.settings().equals(specSettings.content())
-                          || last.hasOutdatedVariables(state.spec(), state.stacks(), name))
+                          || last.hasOutdatedVariables(state.spec(), state.stacks(), name) || last.lacksIngressNetworks(name, state.stacks()))
               .flatMap(
                   last ->
                       prepare(

@@ -137,9 +137,9 @@ final class StackPlanner implements ResourcePlanner {
       return;
     }
     Optional<Reason> blocker =
-        actual.isEmpty()
+        (actual.isEmpty()
             ? prerequisites.blocker()
-            : actual.flatMap(stack -> rolledBack(name, desired, stack));
+            : actual.flatMap(stack -> rolledBack(name, desired, stack))).or(() -> prerequisites.ingressBlocker(name, desired));
     SortedSet<ServiceName> deferred = StartOrder.of(desired, actual).deferred();
     if (blocker.isPresent()) {
       builder.addWaiting(subject(name), blocker.get());

@@ -1,5 +1,9 @@
 package org.personalcontainers.manager.control.planner;
 
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.HealthGate;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -23,15 +27,36 @@ import org.personalcontainers.core.status.SwarmNode;
  * @param view the swarm as reported by the manager that deploys
  * @param blocker what must exist before a new stack is deployed; empty if nothing is missing
  */
-record StackPrerequisites(SwarmView view, Optional<Reason> blocker) {
+record StackPrerequisites(SwarmView view, Optional<Reason> blocker, PlanningInput input) {
   static StackPrerequisites of(SwarmView newest, PlanningInput input) {
     SwarmView view = stableDeployer(newest, input);
     return new StackPrerequisites(
         view,
         missingNetwork(view, input)
             .or(() -> missingVolumes(view, input))
-            .map(Reason.Prerequisite::new));
+            .map(Reason.Prerequisite::new), input);}
+
+/** Returns why the stack cannot use its network from the pool yet. An update waits too, or it would lose its route. */
+Optional<Reason> ingressBlocker(StackName name, DesiredStack.Running desired) {
+  return IngressNetworks.usedBy(name, desired).stream()
+      .map(IngressNetworks::name)
+      .filter(network -> !view.cluster().networks().containsKey(network))
+      .findFirst()
+      .map(network -> "network " + network + " to be created")
+      .or(() -> IngressNetworks.runningIngress(input.stacks())
+          .filter(ingress -> !ingress.equals(name))
+          .flatMap(ingress -> desired.ingressNetwork().flatMap(number -> missingAttachment(ingress, number))))
+      .map(Reason.Prerequisite::new);
+}
+
+private Optional<String> missingAttachment(StackName ingress, int number) {
+  if (IngressNetworks.attached(input.stacks()).orElse(0) < number) {
+    return Optional.of("stack %s to join network %s".formatted(ingress, IngressNetworks.name(number)));
   }
+  boolean isUpdating = input.stacks().get(ingress) instanceof DesiredStack.Running run
+      && run.gate().filter(gate -> gate.status() == HealthGate.Status.PENDING && gate.fallback().isPresent()).isPresent();
+  return Optional.of("the update of stack " + ingress + " to finish").filter(_ -> isUpdating);
+}
 
   /**
    * Chooses the deploying manager among those with the same swarm view. Managers that have all

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.workload.check;
 
+import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -100,7 +101,11 @@ public record InternalIngressCheck(IngressSpec ingress) {
 
   private static Optional<Mismatch> mismatch(
       PlanningInput input, StackName name, StackRevision revision) {
-    if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
+    if (StackCatalogue.INGRESS_STACKS.contains(name) && IngressNetworks.attached(input.stacks()).orElse(0) < IngressNetworks.highestInUse(input.stacks())) {
+  return Optional.of(new Mismatch(name, true, "it lacks the networks of isolated stacks, which wait for it",
+      "deploy it again; the service that receives the requests needs the container label " + IngressSpec.LABEL));
+}
+if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
       String source = StackCatalogue.contains(revision.file()) ? revision.file() : "FILE";
       return Optional.of(
           new Mismatch(

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.workload.deploy;
 
+import org.personalcontainers.core.compose.AccessChange;
+import org.personalcontainers.core.compose.VariableValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +137,7 @@ public record AppDeployment(ApiContext context, StackName name, AppChange change
         new DeployStackRequest(
             AppComposeFile.fileName(app),
             AppComposeFile.render(app),
-            app.environment().secretValues(change.variables()).byName(),
+            VariableValues.merge(change.access().map(AccessChange::toValues).orElse(VariableValues.NONE), app.environment().secretValues(change.variables())).byName(),
             true);
     return new PreparedDeployment(request, Optional.of(edit), notices);
   }

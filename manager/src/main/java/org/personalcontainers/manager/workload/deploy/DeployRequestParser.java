@@ -1,5 +1,9 @@
 package org.personalcontainers.manager.workload.deploy;
 
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -145,9 +149,7 @@ public record DeployRequestParser(
         VolumePlacement.Placed placed =
             placement.place(name, onNodes, previous, binds.withoutContent());
         yield new Parsed(
-            render(
-                input.request(),
-                placed.file(),
+            render(input.request(), withIngress(placed.file()),
                 files,
                 VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
                 attribution,
@@ -172,7 +174,17 @@ public record DeployRequestParser(
     };
   }
 
-  private static List<ServicePort> ports(ComposeFile file) {
+  private ComposeFile withIngress(ComposeFile file) {
+  SortedMap<StackName, DesiredStack> stacks = placement.input().stacks();
+  if (StackCatalogue.INGRESS_STACKS.contains(name)) {
+    return FormValues.field(name.value(), () -> NetworkAttachments.withPool(file, stacks));
+  }
+  return NetworkAttachments.needsPoolNetwork(file)
+      ? NetworkAttachments.withPoolNetwork(file, new IngressNetworkAssignments(repository).choose(name, stacks))
+      : file;
+}
+
+private static List<ServicePort> ports(ComposeFile file) {
     return file.services().values().stream()
         .flatMap(service -> service.resources().ports().stream())
         .toList();

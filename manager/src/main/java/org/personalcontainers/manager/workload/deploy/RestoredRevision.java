@@ -42,7 +42,7 @@ record RestoredRevision(
         !new VolumePins(repository.documents())
             .contradictedBy(name, stored.stack(), true)
             .isEmpty();
-    if (settings.equals(stored.specSettings()) && !hasMoved) {
+    if (settings.equals(stored.specSettings()) && !hasMoved && !stored.lacksIngressNetworks(name, state.stacks())) {
       return new RestoredRevision(stored, false, Map.of(), List.of());
     }
     DeployRequestParser parser =

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.workload.deploy;
 
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
+import org.personalcontainers.manager.workload.check.IsolationWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +105,19 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     DeployRequestParser.Parsed parsed =
         parser(request)
             .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
-    StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
+    try {
+  return deploy(request, parsed, edit, setsEmail, check, apiRequest);
+} catch (ApiException e) {
+  if (new IngressNetworkAssignments(StackRepository.of(context)).isTaken(name, parsed.revision().stack())) {
+    // This ends, because another stack has taken a network before each repetition.
+    return deploy(request, edit, setsEmail, check, apiRequest);
+  }
+  throw e;
+}
+}
+
+private DeployStackResult deploy(DeployStackRequest request, DeployRequestParser.Parsed parsed, Optional<StackEdit> edit, boolean setsEmail, Consumer<StackRevision> check, RequestContext apiRequest) throws InterruptedException {
+StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = warnings(request, parsed, setsEmail, apiRequest);
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
@@ -161,7 +175,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         new InternalIngressCheck(context.state().spec().ingress())
             .validate(name, parsed.revision()));
     warnings.addAll(haproxyWarnings(parsed.revision()));
-    warnings.addAll(networkWarnings(parsed.revision()));
+    warnings.addAll(networkWarnings(parsed.revision())); warnings.addAll(new IsolationWarnings(name, context.state().stacks()).of(currentRevision(), parsed.revision()));
     leftVolumes(parsed.revision())
         .forEach(
             source ->
@@ -483,7 +497,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                   new OperationTask.Backup(action),
                   context.attribution(apiRequest).by(),
                   context.clock().instant()),
-              List.of(StackRepository.of(context).writePending(name, revision)));
+              pendingWrites(revision));
         });
     List<String> allWarnings = new ArrayList<>(warnings);
     if (wantsBackup && !backsUp) {
@@ -494,7 +508,12 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         .withBackup(Objects.requireNonNull(backup.get()));
   }
 
-  /** Records an event, because nobody reads the warnings of an automatic update. */
+  private List<DocumentWrite> pendingWrites(StackRevision revision) {
+  StackRepository repository = StackRepository.of(context);
+  return Stream.concat(Stream.of(repository.writePending(name, revision)), new IngressNetworkAssignments(repository).writes(name, revision.stack()).stream()).toList();
+}
+
+/** Records an event, because nobody reads the warnings of an automatic update. */
   public String reportSkippedBackup(String cause, RequestContext apiRequest) {
     String message = "stack %s was updated without a backup, because %s".formatted(name, cause);
     context.recordEvent(
@@ -603,7 +622,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /** Renders the revision with the current values of its secrets. */
   public SecretReferences.Resolved resolveSecrets(
       StackRepository stackRepository, StackRevision revision) {
-    List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), name).inUse();
+    if (new IngressNetworkAssignments(stackRepository).isTaken(name, revision.stack())) {
+  throw ApiException.conflict("another stack has just taken the network of stack \"" + name + "\"", "try again");
+}
+List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), name).inUse();
     return stackRepository
         .resolveSecrets(name, revision)
         .map(StackStateLookup::checkSize)

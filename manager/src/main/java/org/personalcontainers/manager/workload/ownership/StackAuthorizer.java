@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.workload.ownership;
 
+import org.personalcontainers.core.compose.SharedResource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -261,10 +262,11 @@ public record StackAuthorizer(
     if (isAdmin()) {
       return Stream.empty();
     }
-    Set<String> added = composePrivileges(name).shared(content(name, revision));
+    Set<SharedResource> added = composePrivileges(name).shared(content(name, revision));
     current.ifPresent(
         before -> added.removeAll(composePrivileges(name).shared(content(name, before))));
-    return added.stream().map(resource -> resource + " belongs to the admins");
+    added.removeIf(it -> it.kind() == SharedResource.Kind.NETWORK && ComposePrivileges.providerOf(it.name()).filter(this::isOwn).isPresent());
+return added.stream().map(resource -> resource.describe() + " belongs to the admins");
   }
 
   /** Stopped stacks count too, or else another stack could receive their traffic. */

@@ -305,7 +305,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
                       run.earlierUpdates(),
                       run.blockVolumes(),
                       run.dependencies(),
-                      run.hostAccess()))
+                      run.hostAccess(), run.ingressNetwork()))
           .map(run -> retention.observed().map(stack -> stack.startDeployment(run)).orElse(run));
     }
 

@@ -1,5 +1,8 @@
 package org.personalcontainers.manager.workload.stack;
 
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
+import org.personalcontainers.core.compose.IngressNetworks;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -308,7 +311,12 @@ public record StackRevision(
         .equals(specSettings.variables());
   }
 
-  /** Returns the registry login that the file declares. */
+  /** Returns whether this is a revision of the ingress that cannot reach every isolated stack. */
+public boolean lacksIngressNetworks(StackName name, SortedMap<StackName, DesiredStack> desired) {
+  return StackCatalogue.INGRESS_STACKS.contains(name) && NetworkAttachments.poolNumber(name, stack).orElse(0) < IngressNetworks.highestInUse(desired);
+}
+
+/** Returns the registry login that the file declares. */
   public Optional<RegistryCredential> registryLogin(StackName name) {
     return StackExtensions.registryLogin(
         text, VariableValues.merge(specSettings.values(), values(), VariableValues.builtIn(name)));

@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.workload.stack;
 
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -165,7 +166,7 @@ public record StackStateLookup(ApiContext context, StackName name) {
         new DesiredStack.Running(resolved.stack().content(), resolved.services(), 0)
             .withBlockVolumes(NamedVolumes.blockGroups(resolved.stack(), name))
             .withDependencies(ServiceDependencies.of(resolved.stack()))
-            .withHostAccess(HostAccessKeys.of(resolved.stack()));
+            .withHostAccess(HostAccessKeys.of(resolved.stack())).withIngressNetwork(NetworkAttachments.poolNumber(name, resolved.stack()));
     return existing.map(stack -> stack.startDeployment(deployment)).orElse(deployment);
   }
 
@@ -187,7 +188,7 @@ public record StackStateLookup(ApiContext context, StackName name) {
               run.earlierUpdates(),
               run.blockVolumes(),
               run.dependencies(),
-              run.hostAccess());
+              run.hostAccess(), run.ingressNetwork());
       case DesiredStack.Stopped stopped -> new DesiredStack.Stopped(content, stopped.settings());
       case DesiredStack.Removed removed -> removed;
     };

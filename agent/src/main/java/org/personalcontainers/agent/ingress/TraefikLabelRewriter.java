@@ -1,0 +1,22 @@
+package org.personalcontainers.agent.ingress;
+
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+/** Adapts the labels of a service for the Traefik on this node. */
+record TraefikLabelRewriter() {
+  private static final Pattern HEALTH_CHECK = Pattern.compile("(?i)(.*\\.loadbalancer\\.healthcheck\\.)(path|followredirects)");
+
+  ObjectNode rewrite(ObjectNode service) {
+    ObjectNode copy = service.deepCopy();
+    ObjectNode labels = copy.withObject("/Spec/Labels");
+    for (var label : service.at("/Spec/Labels").properties()) {
+      Matcher check = HEALTH_CHECK.matcher(label.getKey());
+      if (check.matches()) {
+        // With a redirect, an app could make Traefik send a request to another app.
+        labels.put(check.group(2).equalsIgnoreCase("path") ? check.group(1) + "followredirects" : label.getKey(), "false");
+      }
+    }
+    return copy;
+  }
+}
