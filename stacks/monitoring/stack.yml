@@ -29,6 +29,7 @@ x-settings:
   GRAFANA_VERSION: {default: 12.4.11}
 x-notes: |
   Log in as "admin". To show the password, run: pcctl stack password ${PCCTL_STACK:-monitoring}
+  Prometheus has the cluster's login instead, if ingress.ui is set.
   To receive alerts, set ALERT_WEBHOOK_URL or ALERT_EMAIL. See docs/guides/monitoring.md.
 services:
   prometheus:
@@ -63,6 +64,7 @@ services:
         - traefik.http.routers.${PCCTL_STACK:-monitoring}-prometheus.entrypoints=${PCCTL_ADMIN_ENTRYPOINT:-websecure}
         - traefik.http.routers.${PCCTL_STACK:-monitoring}-prometheus.middlewares=${PCCTL_STACK:-monitoring}-auth
         - traefik.http.middlewares.${PCCTL_STACK:-monitoring}-auth.basicauth.users=admin:${ADMIN_PASSWORD_BCRYPT}
+        - org.personalcontainers.auth=if-available
         - traefik.http.services.${PCCTL_STACK:-monitoring}-prometheus.loadbalancer.server.port=9090
   # Alertmanager has no login, so it is not on the ingress network. Grafana shows its alerts.
   alertmanager:

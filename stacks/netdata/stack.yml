@@ -5,7 +5,7 @@ x-settings:
   DOMAIN: {type: domain, question: Domain for the dashboards at netdata.DOMAIN}
   ADMIN_PASSWORD: {type: password}
   NETDATA_VERSION: {default: v2.11.0}
-x-notes: Log in as admin. You do not need a Netdata Cloud account.
+x-notes: Use the cluster's login if it appears, or else admin and ADMIN_PASSWORD. You do not need a Netdata Cloud account.
 x-netdata: &netdata
   image: netdata/netdata:${NETDATA_VERSION}
   environment: {DISABLE_TELEMETRY: "1"}
@@ -31,6 +31,7 @@ services:
         - traefik.http.routers.${PCCTL_STACK:-netdata}.entrypoints=${PCCTL_ADMIN_ENTRYPOINT:-websecure}
         - traefik.http.routers.${PCCTL_STACK:-netdata}.middlewares=${PCCTL_STACK:-netdata}-auth
         - traefik.http.middlewares.${PCCTL_STACK:-netdata}-auth.basicauth.users=admin:${ADMIN_PASSWORD_BCRYPT}
+        - org.personalcontainers.auth=if-available
         - traefik.http.services.${PCCTL_STACK:-netdata}.loadbalancer.server.port=19999
   agent:
     <<: *netdata

@@ -7,7 +7,8 @@ x-settings:
   MAX_TRACES: {type: number, default: 10000}
   JAEGER_VERSION: {default: 2.12.0}
 x-notes: |
-  Log in as admin. Traefik restarts on one node at a time, and then sends traces.
+  Use the cluster's login if it appears, or else admin and ADMIN_PASSWORD.
+  Traefik restarts on one node at a time, and then sends traces.
   Services on the network proxy_traefik can send theirs to http://tasks.${PCCTL_STACK:-tracing}_jaeger:4318 (OTLP).
 services:
   jaeger:
@@ -31,6 +32,7 @@ services:
         - traefik.http.routers.${PCCTL_STACK:-tracing}.middlewares=${PCCTL_STACK:-tracing}-auth
         - traefik.http.routers.${PCCTL_STACK:-tracing}.observability.tracing=false
         - traefik.http.middlewares.${PCCTL_STACK:-tracing}-auth.basicauth.users=admin:${ADMIN_PASSWORD_BCRYPT}
+        - org.personalcontainers.auth=if-available
         - traefik.http.services.${PCCTL_STACK:-tracing}.loadbalancer.server.port=16686
 configs:
   jaeger:

@@ -16,7 +16,7 @@ import {
 import { ErrorBoundary, LocationProvider, Route, Router, useLocation } from "preact-iso";
 import { useEffect, useErrorBoundary } from "preact/hooks";
 import type { ComponentChildren } from "preact";
-import { api, hasRole, user } from "./api/client";
+import { hasRole, user } from "./api/client";
 import {
   connectionError,
   isConnecting,
@@ -28,9 +28,10 @@ import {
   status,
   watchCluster,
 } from "./api/live";
-import { ActionHost, openAction } from "./components/actions";
+import { ActionHost } from "./components/actions";
 import { Button, Empty, ErrorNotice, Loading, Notice, Page, State } from "./components/basics";
 import { duration } from "./format";
+import { AppsPage, logOut, OpenAppPage } from "./pages/AppsPage";
 import { BackupsPage } from "./pages/BackupsPage";
 import { DeployPage } from "./pages/deploy/DeployPage";
 import { EventsPage } from "./pages/EventsPage";
@@ -56,19 +57,6 @@ const NAVIGATION = [
   { name: "Events", href: "/events", icon: Bell },
   { name: "Settings", href: "/settings", icon: Settings },
 ];
-
-async function logOut() {
-  try {
-    await api.DELETE("/v1/session");
-    location.assign("/");
-  } catch (error) {
-    openAction({
-      title: "You are still logged in",
-      command: () => "pcctl token rm ID",
-      preview: async () => <ErrorNotice error={error as Error} />,
-    });
-  }
-}
 
 function Sidebar() {
   const section = `/${useLocation().path.split("/")[1]}`;
@@ -225,7 +213,7 @@ function Shell() {
 export const App = () =>
   user.value ? (
     <LocationProvider>
-      <Shell />
+      {location.pathname === "/open" ? <OpenAppPage /> : hasRole("viewer") ? <Shell /> : <AppsPage />}
     </LocationProvider>
   ) : (
     <LoginPage />

@@ -9,7 +9,7 @@ export type Role = Schemas["CallerIdentity"]["role"];
 /** The logged-in user. It is undefined until the first response, and null without a session. */
 export const user = signal<Schemas["CallerIdentity"] | null | undefined>();
 
-const ROLES: Role[] = ["viewer", "deployer", "admin"];
+const ROLES: Role[] = ["guest", "viewer", "deployer", "admin"];
 export const hasRole = (role: Role) => !!user.value && ROLES.indexOf(user.value.role) >= ROLES.indexOf(role);
 
 /** An error response of the manager. */

@@ -1,5 +1,5 @@
 import { batch, computed, signal } from "@preact/signals";
-import { api, data, delay, readEvents, user, type Schemas } from "./client";
+import { api, hasRole, data, delay, readEvents, user, type Schemas } from "./client";
 
 /** The manager sends a message every three seconds. */
 const SILENCE_TIMEOUT = 10_000;
@@ -27,7 +27,7 @@ export const isStale = signal(false);
 
 /** Whether the stream was closed for a hidden tab, and no message has arrived since. */
 export const isConnecting = signal(true);
-export const isReadOnly = computed(() => isStale.value || isConnecting.value || !!connectionError.value);
+export const isReadOnly = computed(() => hasRole("viewer") && (isStale.value || isConnecting.value || !!connectionError.value));
 
 function apply(update: Schemas["ClusterUpdate"]) {
   batch(() => {

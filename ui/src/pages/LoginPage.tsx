@@ -13,7 +13,8 @@ const TOTP: Field = { name: "totp", label: "One-time code", autocomplete: "one-t
 /** Returns the code of a login link, and removes it from the address bar and the history. */
 function takeCode(): string | null {
   const code = new URLSearchParams(location.hash.slice(1)).get("code");
-  if (location.pathname === "/login") history.replaceState(null, "", "/");
+  if (location.pathname !== "/login") return null;
+history.replaceState(null, "", "/");
   return code;
 }
 

@@ -6,6 +6,7 @@ import { Fields, type Field, type Values } from "../../components/fields";
 import { PlanForm } from "../../components/PlanForm";
 import { stackChange } from "../../components/plans";
 import { pcctl } from "../../format";
+import { LOGIN } from "../stack/AccessTab";
 import { toChange, toOptions, toValues } from "./appChange";
 
 const MAIN: Field[] = [
@@ -113,7 +114,7 @@ export function AppForm({ app }: { app?: Schemas["AppSpec"] }) {
     <div class="narrow column">
       <Card title={!app && "Run an image as an app"}>
         <PlanForm action={deploy}>
-          <Fields fields={MAIN} {...form} />
+          <Fields fields={app ? MAIN : [...MAIN, { ...LOGIN, name: "clusterLogin" }]} {...form} />
           <div class="grid fields">
             <Fields fields={details} {...form} />
           </div>

@@ -5,6 +5,7 @@ import { Fields, type Field, type Values } from "../../components/fields";
 import { stackChange } from "../../components/plans";
 import { useDraft, whenApplied, YamlForm } from "../../components/YamlForm";
 import { keyValues, pcctl } from "../../format";
+import { LOGIN } from "../stack/AccessTab";
 
 const TEMPLATE = `services:
   web:
@@ -57,7 +58,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     .filter(Boolean)
     .map((line) => (line.includes("=") ? line : `${line}=auto`));
   const changesStorage = storage.join("\n") !== deployedStorage;
-  const deploy: Action = {
+  const hasLogin = values[LOGIN.name] === "true"; const deploy: Action = {
     title: `Deploy ${stack}`,
     confirm: "Deploy",
     command: () =>
@@ -66,7 +67,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
         stack,
         values.variables && "--env-file=.env",
         changesDomains && `--domain=${domains.join(",") || "none"}`,
-        ...storage.map((choice) => changesStorage && `--storage=${choice}`),
+        hasLogin && "--auth=cluster", ...storage.map((choice) => changesStorage && `--storage=${choice}`),
       ),
     commandNote:
       deployed &&
@@ -78,7 +79,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
         body: {
           text,
           values: {
-            ...keyValues(values.variables),
+            ...keyValues(values.variables), ...(hasLogin && { [LOGIN.name]: "cluster" }),
             ...(changesDomains && { [DOMAINS]: domains.join(",") }),
             ...(changesStorage && { [STORAGE]: storage.join(",") }),
           },
@@ -97,7 +98,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
       action={whenApplied(deploy, discard)}
     >
       {!deployed && <Fields fields={[NAME]} values={values} onChange={setValues} />}
-      <Fields fields={[DOMAIN]} values={{ domains: deployedDomains, ...values }} onChange={setValues} />
+      <Fields fields={deployed ? [DOMAIN] : [DOMAIN, LOGIN]} values={{ domains: deployedDomains, ...values }} onChange={setValues} />
       <details>
         <summary>Choose storage</summary>
         <Fields

@@ -83,7 +83,7 @@ export function toChange(before: Values, after: Values): Schemas["AppChange"] {
     },
     memory: text("memory", "0"),
     cpus: text("cpus", "0"),
-    autoUpdate: text("autoUpdate", "off"),
+    autoUpdate: text("autoUpdate", "off"), access: after.clusterLogin === "true" ? { login: true } : undefined,
   };
 }
 
@@ -100,9 +100,7 @@ export function toOptions({
   health,
   replicas,
   memory,
-  cpus,
-  autoUpdate,
-}: Schemas["AppChange"]): string[] {
+  cpus, autoUpdate, access, }: Schemas["AppChange"]): string[] {
   const lists = {
     domain: domains,
     publish,
@@ -113,7 +111,7 @@ export function toOptions({
   };
   return [
     ...(internal === undefined ? [] : [internal ? "--internal" : "--public"]),
-    ...Object.entries(lists).flatMap(([name, change]) =>
+    ...(access?.login ? ["--auth=cluster"] : []), ...Object.entries(lists).flatMap(([name, change]) =>
       change
         ? [
             ...change.remove.map((item) => `--${name}-rm=${item}`),

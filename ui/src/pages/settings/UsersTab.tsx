@@ -3,18 +3,18 @@ import { api, data, hasRole, user, type Role, type Schemas } from "../../api/cli
 import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
 import { Card, Copyable, Empty, Loaded, Notice, Properties, Table, Tag, Time } from "../../components/basics";
-import { optionsOf, type Field } from "../../components/fields";
+import { optionsOf, type Field, type Values } from "../../components/fields";
 import { pcctl } from "../../format";
 import { disableTotp, enableTotp } from "./totp";
 
-const ROLES: Role[] = ["viewer", "deployer", "admin"];
+const ROLES: Role[] = ["viewer", "deployer", "admin", "guest"];
 
 const roleField = (initial?: Role): Field => ({
   name: "role",
   label: "Role",
   options: optionsOf(ROLES.filter(hasRole)),
   initial,
-  hint: "A viewer reads the status. A deployer also manages their own stacks and secrets. An admin can do everything.",
+  hint: "A viewer reads the status. A deployer also manages their own stacks and secrets. An admin can do everything. A guest only opens the apps that you choose.",
 });
 
 const addUser = (): Action => ({
@@ -42,7 +42,7 @@ const createLink = (name: string): Action => ({
   },
 });
 
-function setPassword(name: string): Action {
+export function setPassword(name: string): Action {
   const isOwn = name === user.value!.name;
   const current: Field = {
     name: "current",
@@ -82,6 +82,22 @@ const changeRole = ({ name, role: initial }: Schemas["UserList.User"]): Action =
       .PUT("/v1/users/{user}/role", { params: { path: { user: name } }, body: { role: role as Role } })
       .then(() => `${name} has the ${role} role.`),
 });
+
+function changeApps({ name, apps }: Schemas["UserList.User"], all: string[]): Action {
+  const choices = [...new Set([...all, ...apps])].sort();
+  const change = (values: Values) => ({
+    add: choices.filter((app) => values[app] === "true" && !apps.includes(app)),
+    remove: apps.filter((app) => values[app] !== "true"),
+  });
+  return {
+    title: `Choose the apps of ${name}`,
+    description: choices.length ? "These apps are behind the cluster's login." : "No app is behind the cluster's login yet. Turn it on in the Access tab of a stack.",
+    confirm: "Save",
+    fields: choices.map((app) => ({ name: app, label: app, type: "checkbox", initial: String(apps.includes(app)) })),
+    command: (values) => pcctl("user update", name, ...change(values).add.map((app) => `--app=${app}`), ...change(values).remove.map((app) => `--app-rm=${app}`)),
+    run: (values) => api.POST("/v1/users/{user}/apps", { params: { path: { user: name } }, body: change(values) }).then(() => `Changed the apps of ${name}.`),
+  };
+}
 
 const removeUser = (name: string): Action => ({
   title: `Remove ${name}`,
@@ -148,7 +164,7 @@ const removeToken = ({ id, user: owner }: Schemas["TokenList.Token"]): Action =>
     api.DELETE("/v1/tokens/{token}", { params: { path: { token: id } } }).then(() => `Removed token ${id}.`),
 });
 
-function Users() {
+function Users() { const apps = useQuery(() => data(api.GET("/v1/session/apps")), refresh.onEvent).value?.apps;
   const list = useQuery(() => data(api.GET("/v1/users")), refresh.onEvent);
   return (
     <Card
@@ -167,14 +183,14 @@ function Users() {
               Name: ({ name }) => <span class="name">{name}</span>,
               Role: ({ role }) => <Tag>{role ?? "unreadable"}</Tag>,
               Password: ({ hasPassword }) => (hasPassword ? "Set" : "None"),
-              Certificates: ({ certificates }) => certificates,
+              Apps: (row) => row.role === "admin" ? "All" : row.apps.join(", ") || "–", Certificates: ({ certificates }) => certificates,
               Actions: (row) =>
                 row.name !== user.value?.name &&
                 Object.entries({
                   "Login link": () => createLink(row.name),
                   Password: () => setPassword(row.name),
                   ...(row.hasTotp && { "Turn off codes": () => disableTotp(row.name) }),
-                  Role: () => changeRole(row),
+                  ...(apps && row.role !== "admin" && { Apps: () => changeApps(row, apps.map(({ name }) => name)) }), Role: () => changeRole(row),
                   Remove: () => removeUser(row.name),
                 }).map(([name, action]) => (
                   <ActionButton needs="admin" aria-label={`${name}: ${row.name}`} action={action}>

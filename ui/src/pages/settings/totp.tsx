@@ -19,7 +19,7 @@ export function enableTotp(user: string): Action {
     crypto.getRandomValues(new Uint8Array(32)),
     (byte) => "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"[byte % 32],
   ).join("");
-  const issuer = status.value!.cluster;
+  const issuer = status.value?.cluster ?? location.hostname;
   return {
     title: "Turn on one-time codes",
     confirm: "Turn on",

@@ -9,6 +9,7 @@ import { isApp, withFindings } from "../../components/cluster";
 import { Passwords, stackChange } from "../../components/plans";
 import { Deletion, needsApproval } from "../../components/volumes";
 import { pcctl } from "../../format";
+import { AccessTab } from "./AccessTab";
 import { ComposeTab } from "./ComposeTab";
 import { FilesTab } from "./FilesTab";
 import { HistoryTab } from "./HistoryTab";
@@ -24,7 +25,7 @@ export type StackProps = { stack: Schemas["StackList.Stack"] };
 const TABS = [
   { id: "services", name: "Services", Content: ServicesTab, role: "viewer" },
   { id: "settings", name: "Edit", Content: SettingsTab, role: "deployer" },
-  { id: "jobs", name: "Jobs", Content: JobsTab, role: "viewer" },
+  { id: "access", name: "Access", Content: AccessTab, role: "deployer" }, { id: "jobs", name: "Jobs", Content: JobsTab, role: "viewer" },
   { id: "logs", name: "Logs", Content: LogsTab, role: "deployer" },
   { id: "terminal", name: "Terminal", Content: TerminalTab, role: "deployer" },
   { id: "files", name: "Files", Content: FilesTab, role: "deployer" },
@@ -34,7 +35,7 @@ const TABS = [
 
 function applies(tab: string, stack: StackProps["stack"]) {
   if (tab === "settings") return isApp(stack) || stack.source?.file === stack.name;
-  if (tab === "files") return !!stack.source;
+  if (tab === "files" || tab === "access") return !!stack.source;
   return tab !== "jobs" || stack.services.some(({ state }) => state === "scheduled");
 }
 

@@ -1,5 +1,7 @@
 package org.personalcontainers.agent;
 
+import org.personalcontainers.agent.network.DockerBridge;
+import org.personalcontainers.agent.login.ForwardAuthServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -153,7 +155,7 @@ public final class Agent implements AutoCloseable {
   private final BoundedHttpServer socketServer;
   private final Optional<DockerProxyListener> socketProxy;
   private final AcmeChallengeServer challenges = new AcmeChallengeServer();
-  private final BoundedHttpServer tlsServer;
+  private final ForwardAuthServer login; private final BoundedHttpServer tlsServer;
 
   private Agent(AgentPaths paths, Consumer<String> log, Runnable restart) throws IOException {
     this.paths = paths;
@@ -212,7 +214,7 @@ public final class Agent implements AutoCloseable {
         createRouter(
             new AgentAuthorizer(new UnixGroups(paths.groupFile()), revokedKeys::keys), manager);
     this.socketServer = BoundedHttpServer.forOperators(paths.socket(), router);
-    this.socketProxy = openSocketProxy(log);
+    this.login = new ForwardAuthServer(paths.ingress(), new DockerBridge(new ProcessCommandRunner(List.of())), joinService::tls, log); this.socketProxy = openSocketProxy(log);
     this.tlsServer =
         BoundedHttpServer.tls(
             paths.listenAddress(),
@@ -286,7 +288,7 @@ public final class Agent implements AutoCloseable {
     Thread.ofVirtual().name("task-count-watcher").start(agent.taskCountWatcher()::run);
     PeriodicTask.every(
         PauseDetector.TICK_INTERVAL, "detect pauses", log, agent.pauseDetector::tick);
-    agent.joinService.start();
+    agent.joinService.start(); agent.login.resume();
     // A mount can come up without a step, for example at boot. Containers that started earlier do
     // not
     // see it, and the manager cannot detect this, because the node looks healthy.
@@ -354,7 +356,7 @@ public final class Agent implements AutoCloseable {
           DockerProxyListener.open(
               paths.ingress(),
               DockerSocketProxy.forDaemon(
-                  paths.dockerSocket(), largeResponseLock, joinService::tls, revokedKeys::keys)));
+                  paths.dockerSocket(), largeResponseLock, joinService::tls, revokedKeys::keys, login::url)));
     } catch (IOException e) {
       log.accept("cannot open the Docker socket proxy for Traefik: " + e.getMessage());
       return Optional.empty();
@@ -541,7 +543,7 @@ public final class Agent implements AutoCloseable {
     if (socketProxy.isPresent()) {
       socketProxy.get().close();
     }
-    challenges.close();
+    challenges.close(); login.close();
     tlsServer.close();
     joinService.close();
   }

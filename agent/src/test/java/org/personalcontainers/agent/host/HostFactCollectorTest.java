@@ -91,17 +91,17 @@ class HostFactCollectorTest {
       delimiter = '|',
       textBlock =
           """
-          false | -i docker_gwbridge -p tcp -m multiport --dports 7670,7671,7674 -j ACCEPT
+          false | -i docker_gwbridge -p tcp -m multiport --dports 7670,7671,7674,7675 -j ACCEPT
           false | -i docker_gwbridge -j ACCEPT
-          false | -p tcp -m multiport --dports 22,7670:7674 -j ACCEPT
+          false | -p tcp -m multiport --dports 22,7670:7675 -j ACCEPT
           false | -s 172.16.0.0/12 -j ACCEPT
           false | -p tcp --dport 7670 -j ufw-user-logging-input; -i docker_gwbridge -j ACCEPT
           false | -i docker_gwbridge -j ACCEPT; -p tcp --dport 7671 -j DROP
           true  | -p tcp --dport 7671 -j DROP; -i docker_gwbridge -j ACCEPT
           true  | -i docker_gwbridge -p tcp --dport 7674 -j ACCEPT
           true  | -i docker_gwbridge -p tcp -m multiport --dports 7670,7674 -j ACCEPT
-          true  | -i eth0 -p tcp -m multiport --dports 7670:7674 -j ACCEPT
-          true  | -p udp -m multiport --dports 7670:7674 -j ACCEPT
+          true  | -i eth0 -p tcp -m multiport --dports 7670:7675 -j ACCEPT
+          true  | -p udp -m multiport --dports 7670:7675 -j ACCEPT
           true  | -s 192.168.1.0/24 -j ACCEPT; -s 192.168.1.12 -j ACCEPT
           """)
   void reportsUfwUnlessContainersReachEveryRequiredPort(boolean blocked, String rules)

@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.ingress;
 
+import org.personalcontainers.core.login.LoginRoute;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -123,7 +124,7 @@ class DockerSocketProxyLeakTest {
                 directory.resolve("docker.sock"),
                 new ReentrantLock(),
                 DockerSocketProxyLeakTest::selfSignedTls,
-                () -> RevokedKeys.NONE,
+                () -> RevokedKeys.NONE, () -> LoginRoute.PLACEHOLDER,
                 FakeSwarmApi.TIMEOUT));
     socket = socketDirectory.resolve(DockerProxyListener.SOCKET_NAME);
   }

@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.ingress;
 
+import org.personalcontainers.core.login.LoginRoute;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -71,7 +72,7 @@ class DockerSocketProxyTest {
   }
 
   private DockerSocketProxy createProxy() {
-    return new DockerSocketProxy(docker.source(this::now), this::now, FakeSwarmApi.TIMEOUT);
+    return new DockerSocketProxy(docker.source(this::now), this::now, FakeSwarmApi.TIMEOUT, () -> LoginRoute.PLACEHOLDER);
   }
 
   private Duration now() {

@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.app;
 
+import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.cli.stack.AccessOptions;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +54,17 @@ record AppArguments(Invocation cli) {
         value(AppOptions.AUTO_UPDATE),
         value(AppOptions.AUTO_UPDATE_INTERVAL),
         list(values(AppOptions.PUBLISH), AppOptions.PUBLISH_RM),
-        list(values(AppOptions.SECRET), AppOptions.SECRET_RM), Optional.of(AccessOptions.read(cli)));
+        list(values(AppOptions.SECRET), AppOptions.SECRET_RM), Optional.of(AccessOptions.read(cli, clusterLogin())));
   }
 
-  /** Prints the compose file that the manager would generate. */
+  private Optional<Boolean> clusterLogin() {
+  if (values(AppOptions.AUTH).contains(AccessChange.CLUSTER)) {
+    return Optional.of(true);
+  }
+  return Optional.of(false).filter(_ -> isSet(AppOptions.OPEN) || values(AppOptions.AUTH).contains(AccessChange.NONE));
+}
+
+/** Prints the compose file that the manager would generate. */
   ExitCode show(Supplier<AppSpec> app) {
     cli.out().print(AppComposeFile.render(valid(app)));
     return ExitCode.SUCCESS;

@@ -84,7 +84,7 @@ final class AppOptions {
         .option("N", "CPU limit of each container, such as 0.5; 0 for no limit", CPUS)
         .repeatable(
             "USER",
-            "Require basic authentication and prompt for the password; also accepts"
+            "Require the cluster's login (--auth cluster), or basic authentication with a prompt for the password; also accepts"
                 + " USER:@PASSWORD_FILE, an htpasswd line or @HTPASSWD_FILE",
             AUTH)
         .option(

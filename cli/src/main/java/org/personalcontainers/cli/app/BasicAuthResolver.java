@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.app;
 
+import org.personalcontainers.core.compose.AccessChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -28,7 +29,7 @@ record BasicAuthResolver(Invocation cli) {
     List<String> values = List.of(cli.option(AppOptions.AUTH, NONE));
 
     try {
-      return values.stream().flatMap(value -> logins(value, existing)).toList();
+      return values.stream().filter(value -> !value.equals(AccessChange.CLUSTER) && !value.equals(AccessChange.NONE)).flatMap(value -> logins(value, existing)).toList();
     } catch (IllegalArgumentException invalid) {
       throw CliException.invalidInput(AppOptions.AUTH + ": " + invalid.getMessage());
     }

@@ -1,5 +1,6 @@
 package org.personalcontainers.cli.stack;
 
+import org.personalcontainers.core.compose.AccessChange;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class ComposeVariables {
     List<VariableValues> layers = new ArrayList<>();
     layers.add(profiles(String.join(",", cli.option(VariableOptions.PROFILE, NONE))));
     layers.add(domains(cli.option(VariableOptions.DOMAIN, NONE)));
-    layers.add(AccessOptions.read(cli).toValues());layers.add(storage(cli.option(VariableOptions.STORAGE, NONE)));
+    layers.add(AccessOptions.read(cli, AccessOptions.choice(cli, VariableOptions.AUTH, AccessChange.CLUSTER, AccessChange.NONE)).toValues());layers.add(storage(cli.option(VariableOptions.STORAGE, NONE)));
     layers.add(parseAssignments(cli.option(VariableOptions.SET, NONE)));
     layers.add(
         profiles(cli.console().environment().variable(VariableName.PROFILES.value()).orElse("")));

@@ -1,5 +1,8 @@
 package org.personalcontainers.cli.user;
 
+import java.util.ArrayList;
+import org.personalcontainers.core.spec.StackName;
+import java.util.stream.Stream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +31,7 @@ import org.personalcontainers.core.api.UserRole;
 public final class UserCommands {
   private static final String STDIN = "--password-stdin";
   private static final String CODE = "--code";
-  private static final String OFF = "--off";
+  private static final String OFF = "--off"; private static final String APP = "--app"; private static final String APP_RM = "--app-rm";
 
   private UserCommands() {}
 
@@ -38,7 +41,7 @@ public final class UserCommands {
         .add("ls", "List users", UserCommands::listCommand)
         .add(
             "enroll", "Print a new enrollment code for a user", UserCommands::enrollmentCodeCommand)
-        .add("update", "Change the role of a user", UserCommands::updateCommand)
+        .add("update", "Change the role or the apps of a user", UserCommands::updateCommand)
         .add("passwd", "Set the password of a user", UserCommands::passwdCommand)
         .add("totp", "Turn one-time codes on or off for a user", UserCommands::totpCommand)
         .add("rm", "Remove a user", UserCommands::removeCommand);
@@ -48,6 +51,7 @@ public final class UserCommands {
     return CliCommand.api("pcctl user add NAME --role ROLE [OPTIONS]")
         .description(
             """
+            A guest can only open the apps that pcctl user update --app allows.
             A viewer can read the state of the cluster. A deployer can also manage their own stacks
             and secrets. An admin can do everything.
 
@@ -56,9 +60,9 @@ public final class UserCommands {
             """)
         .examples(
             "pcctl user add anna --role admin",
-            "pcctl user add ci --role deployer",
+            "pcctl user add ci --role deployer", "pcctl user add ben --role guest",
             "pcctl user add prometheus --metrics")
-        .add(UserOptions.roleOption("Role: viewer, deployer or admin"))
+        .add(UserOptions.roleOption("Role: guest, viewer, deployer or admin"))
         .add(UserOptions.metricsOption(), CliOptions.dryRun())
         .argument("NAME", "User name")
         .runs(UserCommands::add);
@@ -70,12 +74,15 @@ public final class UserCommands {
         purpose == Enrollment.Purpose.METRICS
             ? UserOptions.role(cli).orElse(UserRole.VIEWER)
             : UserOptions.requiredRole(cli);
-    return requestCode(
-        ApiEndpoints.ADD_USER
-            .with(ApiParameters.USER, UserOptions.name(cli))
-            .withBody(new UserList.AddRequest(role, purpose)),
-        cli);
-  }
+UserName name = UserOptions.name(cli);
+var call = ApiEndpoints.ADD_USER.with(ApiParameters.USER, name).withBody(new UserList.AddRequest(role, purpose));
+if (role != UserRole.GUEST) {
+  return requestCode(call, cli);
+}
+cli.sendOrPreview(call);
+return cli.printMessage("user", name.value(), cli.isDryRun() ? "Guest " + name + " would be added."
+  : "Guest %s added.\nTo set a password, run: pcctl user passwd %1$s\nTo allow an app, run: pcctl user update %1$s --app STACK".formatted(name));
+}
 
   private static CliCommand listCommand() {
     return CliCommand.api("pcctl user ls [--output FORMAT]")
@@ -86,14 +93,14 @@ public final class UserCommands {
 
   private static ExitCode list(Invocation cli) {
     UserList response = cli.send(ApiEndpoints.LIST_USERS);
-    var rows = TextTable.builder("NAME", "ROLE", "CERTIFICATES", "TOKENS", "PASSWORD");
+    var rows = TextTable.builder("NAME", "ROLE", "CERTIFICATES", "TOKENS", "PASSWORD", "APPS");
     for (UserList.User user : response.users()) {
       rows.add(
           user.name().value(),
           user.role().map(UserRole::label).orElse("unreadable; remove the user"),
           String.valueOf(user.certificates()),
           String.valueOf(user.tokens()),
-          (user.hasPassword() ? "yes" : "no") + (user.hasTotp() ? ", with TOTP" : ""));
+          (user.hasPassword() ? "yes" : "no") + (user.hasTotp() ? ", with TOTP" : ""), apps(user));
     }
     return cli.print(response, rows.build());
   }
@@ -139,27 +146,47 @@ public final class UserCommands {
     return cli.print(created, new TextTable(rows));
   }
 
-  private static CliCommand updateCommand() {
-    return CliCommand.api("pcctl user update NAME --role ROLE [OPTIONS]")
-        .description("The new role applies immediately, and also limits the user's tokens.")
-        .examples("pcctl user update anna --role deployer")
-        .add(UserOptions.roleOption("New role: viewer, deployer or admin"))
-        .add(CliOptions.dryRun())
-        .argument("NAME", "User name")
-        .runs(UserCommands::update);
+private static String apps(UserList.User user) {
+  if (user.role().equals(Optional.of(UserRole.ADMIN))) {
+    return "all";
   }
+  return user.apps().isEmpty() ? "none" : user.apps().stream().map(StackName::value).collect(Collectors.joining(", "));
+}
 
-  private static ExitCode update(Invocation cli) {
-    UserName name = UserOptions.name(cli);
-    UserRole role = UserOptions.requiredRole(cli);
-    cli.sendOrPreview(
-        ApiEndpoints.SET_USER_ROLE
-            .with(ApiParameters.USER, name)
-            .withBody(new UserList.RoleChange(role)));
-    String verb = cli.isDryRun() ? " would have" : " now has";
-    return cli.printMessage(
-        "user", name.value(), "User " + name + verb + " the " + role.label() + " role.");
+private static CliCommand updateCommand() {
+  return CliCommand.api("pcctl user update NAME [--role ROLE] [--app STACK] [OPTIONS]")
+    .description("""
+            The new role applies immediately, and also limits the user's tokens.
+            Behind the cluster's login, an admin can open all apps, and a deployer also their own.
+            """)
+    .examples("pcctl user update anna --role deployer", "pcctl user update ben --app photos --app-rm wiki")
+    .add(UserOptions.roleOption("New role: guest, viewer, deployer or admin"))
+    .repeatable("STACK", "Let the user open an app that is deployed with --auth cluster", APP)
+    .repeatable("STACK", "Remove that permission", APP_RM)
+    .add(CliOptions.dryRun()).argument("NAME", "User name").runs(UserCommands::update);
+}
+
+private static ExitCode update(Invocation cli) {
+  UserName name = UserOptions.name(cli);
+  Optional<UserRole> role = UserOptions.role(cli);
+  List<String> results = new ArrayList<>();
+  if (cli.isSet(APP) || cli.isSet(APP_RM)) {
+    var change = new UserList.AppsChange(stacks(cli, APP), stacks(cli, APP_RM));
+    results.add("these apps: " + apps(cli.sendOrPreview(ApiEndpoints.CHANGE_USER_APPS.call(change).with(ApiParameters.USER, name))));
   }
+  if (role.isPresent()) {
+    cli.sendOrPreview(ApiEndpoints.SET_USER_ROLE.call(new UserList.RoleChange(role.get())).with(ApiParameters.USER, name));
+    results.addFirst("the " + role.get().label() + " role");
+  }
+  if (results.isEmpty()) {
+    throw CliException.invalidInput("--role, --app or --app-rm is required");
+  }
+  return cli.printMessage("user", name.value(), "User " + name + (cli.isDryRun() ? " would have " : " now has ") + String.join(" and ", results) + ".");
+}
+
+private static List<StackName> stacks(Invocation cli, String option) {
+  return Stream.of(cli.option(option, new String[0])).map(text -> CliOptions.parse(text, StackName::new)).toList();
+}
 
   private static CliCommand passwdCommand() {
     return CliCommand.api("pcctl user passwd [NAME] [OPTIONS]")

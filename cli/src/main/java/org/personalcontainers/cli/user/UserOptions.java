@@ -36,7 +36,7 @@ public final class UserOptions {
   static UserRole requiredRole(Invocation cli) {
     return role(cli)
         .orElseThrow(
-            () -> CliException.invalidInput(ROLE + " is required: use viewer, deployer or admin"));
+            () -> CliException.invalidInput(ROLE + " is required: use guest, viewer, deployer or admin"));
   }
 
   private static UserRole parseRole(String text) {
@@ -46,7 +46,7 @@ public final class UserOptions {
         .orElseThrow(
             () ->
                 CliException.invalidInput(
-                    "invalid role \"" + text + "\": expected viewer, deployer or admin"));
+                    "invalid role \"" + text + "\": expected guest, viewer, deployer or admin"));
   }
 
   static Enrollment.Purpose purpose(Invocation cli) {

@@ -34,6 +34,7 @@ import static org.personalcontainers.core.api.ApiParameters.USER;
 import static org.personalcontainers.core.api.ApiParameters.WAIT;
 import static org.personalcontainers.core.api.UserRole.ADMIN;
 import static org.personalcontainers.core.api.UserRole.DEPLOYER;
+import static org.personalcontainers.core.api.UserRole.GUEST;
 import static org.personalcontainers.core.api.UserRole.VIEWER;
 
 import java.lang.reflect.Field;
@@ -1178,7 +1179,7 @@ public final class ApiEndpoints {
               "PUT",
               "/v1/users/{user}/totp",
               "Require one-time codes with the password; only an admin can name another user")
-          .role(VIEWER)
+          .role(GUEST)
           .parameters(USER, DRY_RUN)
           .body(UserList.TotpSetup.class)
           .returns(NoBody.class);
@@ -1187,7 +1188,7 @@ public final class ApiEndpoints {
               "DELETE",
               "/v1/users/{user}/totp",
               "Turn off one-time codes; only an admin can name another user")
-          .role(VIEWER)
+          .role(GUEST)
           .parameters(USER, ApiParameters.TOTP_CODE, DRY_RUN)
           .returns(NoBody.class);
   public static final ApiEndpoint<UserList.PasswordChange, NoBody> SET_PASSWORD =
@@ -1196,7 +1197,7 @@ public final class ApiEndpoints {
               "/v1/users/{user}/password",
               "Set a password and end the user's other sessions; only an admin can set that of another"
                   + " user")
-          .role(VIEWER)
+          .role(GUEST)
           .parameters(USER, DRY_RUN)
           .body(UserList.PasswordChange.class)
           .returns(NoBody.class);
@@ -1276,15 +1277,24 @@ public final class ApiEndpoints {
               "DELETE",
               "/v1/session",
               "Remove the token of this request and clear the session cookie")
-          .role(VIEWER)
+          .role(GUEST)
           .returns(NoBody.class);
   public static final ApiEndpoint<NoBody, CallerIdentity> WHOAMI =
       declare("GET", "/v1/whoami", "Get the client's name and role")
-          .role(VIEWER)
+          .role(GUEST)
           .routing(Routing.LOCAL)
           .returns(CallerIdentity.class);
 
-  private ApiEndpoints() {}
+  public static final ApiEndpoint<UserList.AppsChange, UserList.User> CHANGE_USER_APPS =
+ declare("POST", "/v1/users/{user}/apps", "Change the apps behind the cluster's login that a user can open").role(ADMIN).parameters(USER, DRY_RUN).body(UserList.AppsChange.class).returns(UserList.User.class);
+
+public static final ApiEndpoint<NoBody, AppLinks> LIST_OWN_APPS =
+ declare("GET", "/v1/session/apps", "List the apps behind the cluster's login that the client can open").role(GUEST).routing(Routing.LOCAL).returns(AppLinks.class);
+
+public static final ApiEndpoint<AppLinks.OpenRequest, AppLinks.Redirect> OPEN_APP =
+ declare("POST", "/v1/session/apps/{stack}", "Get a one-time URL that logs this browser in to an app; 403 without a session").role(GUEST).routing(Routing.LOCAL).parameters(STACK).body(AppLinks.OpenRequest.class).returns(AppLinks.Redirect.class);
+
+private ApiEndpoints() {}
 
   /** Returns all endpoints. */
   public static List<ApiEndpoint<?, ?>> all() {

@@ -19,6 +19,7 @@ import org.personalcontainers.core.spec.StoredDefault;
  *     file
  * @param urls the HTTPS URLs that its Traefik labels define
  * @param notes the text of {@code x-notes}; secret values are masked
+ * @param loginHosts the host names that are behind the cluster's login
  */
 public record StackDetails(
     StackName name,
@@ -28,7 +29,7 @@ public record StackDetails(
     SortedMap<ServiceName, ServiceOverride> overrides,
     List<String> urls,
     Optional<String> notes,
-    @StoredDefault("[]") List<String> ports) {
+    @StoredDefault("[]") List<String> ports, @StoredDefault("[]") List<String> loginHosts) {
   public StackDetails {
     settings = SortedCopies.copy(settings);
     overrides = SortedCopies.copy(overrides);

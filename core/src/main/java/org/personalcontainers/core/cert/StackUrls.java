@@ -33,7 +33,7 @@ public final class StackUrls {
         .toList();
   }
 
-  private static List<String> of(SortedMap<String, String> labels, int internalPort) {
+  public static List<String> of(SortedMap<String, String> labels, int internalPort) {
     Set<CertificateDomain> internal = TraefikHostNames.internalNames(labels);
     return TraefikHostNames.of(labels).stream()
         .filter(name -> !name.isWildcard())

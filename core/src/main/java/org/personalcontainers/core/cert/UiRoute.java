@@ -29,7 +29,8 @@ public record UiRoute(
   /** Keeps a client on one manager, because an exec session exists only there. */
   public static final String COOKIE = "__Host-pc-manager";
 
-  public static final int HSTS_SECONDS = 15_552_000;
+  public static final int MANAGER_PORT = 7670;
+public static final int HSTS_SECONDS = 15_552_000;
 
   /** The limits for each client address of the public entry point. */
   public static final int MAX_OPEN_REQUESTS = 32;
@@ -43,7 +44,7 @@ public record UiRoute(
 
   /** Returns the address and port of a manager's API. */
   public static String endpoint(IpAddress manager) {
-    return (manager.isIpv4() ? manager.value() : "[" + manager + "]") + ":7670";
+    return (manager.isIpv4() ? manager.value() : "[" + manager + "]") + ":" + MANAGER_PORT;
   }
 
   /** Returns a hash of all components. The client's certificate identifies its key. */

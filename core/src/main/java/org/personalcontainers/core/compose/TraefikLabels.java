@@ -1,5 +1,7 @@
 package org.personalcontainers.core.compose;
 
+import java.util.List;
+import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.core.spec.StackName;
 import java.util.Locale;
 import java.util.Map;
@@ -67,7 +69,7 @@ public static boolean isEnabled(Map<String, String> labels) {
 public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, String> labels) {
   return labels.entrySet().stream()
       .filter(label -> lowerCase(label.getKey()).endsWith(".forwardauth.address"))
-      .map(Map.Entry::getValue)
+      .map(Map.Entry::getValue).filter(address -> !address.startsWith(LoginRoute.PLACEHOLDER))
       .filter(address -> !address.matches("https?://(tasks\\.)?" + stack + "_[\\w-]+(:[0-9]+)?(/.*)?"));
 }
 
@@ -77,7 +79,7 @@ public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, S
    */
   public static SortedSet<String> names(String swarmService, Map<String, String> labels) {
     SortedSet<String> names = new TreeSet<>();
-    labels.forEach((label, value) -> addNames(names, lowerCase(label), lowerCase(value)));
+    labels.forEach((label, value) -> addNames(names, lowerCase(label), lowerCase(value))); hosts(labels).forEach(host -> names.add("host name " + host));
     if (!names.isEmpty()
         && labels.keySet().stream().noneMatch(label -> lowerCase(label).contains(".routers."))) {
       // Traefik creates a router for a service that defines none.
@@ -95,14 +97,17 @@ public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, S
     if (reference.matches()) {
       references(value).forEach(name -> names.add("Traefik " + reference.group(1) + " " + name));
     }
-    if (definition.matches() && label.endsWith(".rule")) {
-      HOSTS
-          .matcher(value)
-          .results()
-          .flatMap(hosts -> QUOTED.matcher(hosts.group(1)).results())
-          .forEach(host -> names.add("host name " + host.group(1)));
-    }
-  }
+}
+
+/** Returns the host names in the rules of all routers, in lower case. */
+public static List<String> hosts(Map<String, String> labels) {
+  return labels.entrySet().stream()
+      .filter(label -> DEFINITION.matcher(lowerCase(label.getKey())).matches() && lowerCase(label.getKey()).endsWith(".rule"))
+      .flatMap(label -> HOSTS.matcher(lowerCase(label.getValue())).results())
+      .flatMap(hosts -> QUOTED.matcher(hosts.group(1)).results())
+      .map(host -> host.group(1))
+      .toList();
+}
 
   private static Stream<String> references(String list) {
     return Stream.of(list.split(",", -1))

@@ -68,7 +68,7 @@ public record InternalIngress(Subnet addresses, int port, IngressSpec.Challenge 
       throw new InvalidValueException("invalid port " + port, "use a port from 1 to 65535");
     }
     if (Set.of(22, 80, 443, 2377, 7946).contains(port)
-        || (port >= 7670 && port <= 7674)
+        || (port >= 7670 && port <= 7675)
         || (port >= 24_007 && port <= 24_135)) {
       throw new InvalidValueException(
           "port " + port + " is already used on every address of the nodes",

@@ -95,7 +95,7 @@ public record UserAuthenticator(UserRepository users) {
   public boolean isTrusted(ServerRequest request) {
     // A browser loads the UI's files with the cookie, but without X-Requested-With.
     return request.peer().isNodeOrLocalUser()
-        || canReadMetrics(request)
+        || hasCredential(request, UserRole.GUEST)
         || (!SessionCookie.isCrossOrigin(request) && findSession(request).isPresent());
   }
 
@@ -105,12 +105,12 @@ public record UserAuthenticator(UserRepository users) {
    */
   public boolean isMember(RemotePeer peer) {
     return peer.isNodeOrLocalUser()
-        || (peer instanceof RemotePeer.Certified certified && isAccepted(certified));
+        || (peer instanceof RemotePeer.Certified certified && isAccepted(certified, UserRole.VIEWER));
   }
 
-  private boolean isAccepted(RemotePeer.Certified peer) {
+  private boolean isAccepted(RemotePeer.Certified peer, UserRole role) {
     return switch (peer.role()) {
-      case USER -> findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.API).isPresent();
+      case USER -> findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.API).filter(user -> user.role().includes(role)).isPresent();
       case METRICS ->
           peer.name().equals(MetricsCertificate.NAME)
               || findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
@@ -118,10 +118,11 @@ public record UserAuthenticator(UserRepository users) {
     };
   }
 
-  private boolean hasValidToken(ServerRequest request) {
-    return request.header("Authorization").flatMap(value -> findToken(value, "")).isPresent()
-        || (SessionCookie.isFromOwnPage(request) && findSession(request).isPresent());
-  }
+private boolean hasValidToken(ServerRequest request, UserRole role) {
+ return request.header("Authorization").flatMap(value -> findToken(value, ""))
+   .or(() -> findSession(request).filter(_ -> SessionCookie.isFromOwnPage(request)))
+   .filter(caller -> caller.role().includes(role)).isPresent();
+}
 
   private Optional<Caller> findSession(ServerRequest request) {
     return SessionCookie.secret(request)
@@ -130,12 +131,14 @@ public record UserAuthenticator(UserRepository users) {
         .filter(caller -> caller.method() == Method.SESSION);
   }
 
-  /** Returns whether the client is local, or has any valid certificate or token of a user. */
-  public boolean canReadMetrics(ServerRequest request) {
+  /** Returns whether the client is local, or has a valid certificate or token of a user who is not a guest. */
+public boolean canReadMetrics(ServerRequest request) { return hasCredential(request, UserRole.VIEWER); }
+
+private boolean hasCredential(ServerRequest request, UserRole role) {
     return switch (request.peer()) {
       case RemotePeer.LocalUser _ -> true;
-      case RemotePeer.Certified peer -> isAccepted(peer);
-      case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> hasValidToken(request);
+      case RemotePeer.Certified peer -> isAccepted(peer, role);
+      case RemotePeer.Unauthenticated _, RemotePeer.Anonymous _ -> hasValidToken(request, role);
     };
   }
 

@@ -22,6 +22,7 @@ import org.personalcontainers.transport.identity.KeyFingerprint;
  * @param tokens oldest first
  * @param enrollment the unused enrollment code; a new code replaces it
  * @param links the unused login links, oldest first
+ * @param apps the stacks behind the cluster's login that an admin has allowed
  */
 public record UserRecord(
     UserName name,
@@ -31,11 +32,11 @@ public record UserRecord(
     List<Token> tokens,
     Optional<PendingCode> enrollment,
     @StoredDefault("[]") List<PendingLink> links,
-    Optional<Totp> totp) {
+    Optional<Totp> totp, @StoredDefault("[]") List<StackName> apps) {
   public UserRecord {
     keys = List.copyOf(keys);
     tokens = List.copyOf(tokens);
-    links = List.copyOf(links);
+    links = List.copyOf(links); apps = List.copyOf(apps);
   }
 
   /** The key of an issued certificate. */
@@ -80,8 +81,7 @@ public record UserRecord(
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        List.of(),
-        Optional.empty());
+        List.of(), Optional.empty(), List.of());
   }
 
   Optional<Token> token(String id) {
@@ -99,37 +99,39 @@ public record UserRecord(
   }
 
   UserRecord withRole(UserRole newRole) {
-    return new UserRecord(name, newRole, keys, password, tokens, enrollment, links, totp);
+    return new UserRecord(name, newRole, keys, password, tokens, enrollment, links, totp, apps);
   }
 
-  UserRecord withEnrollment(PendingCode code) {
-    return new UserRecord(name, role, keys, password, tokens, Optional.of(code), links, totp);
+  UserRecord withApps(List<StackName> newApps) { return new UserRecord(name, role, keys, password, tokens, enrollment, links, totp, newApps); }
+
+UserRecord withEnrollment(PendingCode code) {
+    return new UserRecord(name, role, keys, password, tokens, Optional.of(code), links, totp, apps);
   }
 
   /** Adds the key and consumes the enrollment code. */
   UserRecord enrolled(Key key) {
     List<Key> all = Stream.concat(keys.stream(), Stream.of(key)).toList();
-    return new UserRecord(name, role, all, password, tokens, Optional.empty(), links, totp);
+    return new UserRecord(name, role, all, password, tokens, Optional.empty(), links, totp, apps);
   }
 
   /** Sets the password, and removes the login links and all sessions but the given one. */
   UserRecord withPassword(PasswordHasher.Hash hash, String keptSession) {
-    return new UserRecord(name, role, keys, Optional.of(hash), tokens, enrollment, List.of(), totp)
+    return new UserRecord(name, role, keys, Optional.of(hash), tokens, enrollment, List.of(), totp, apps)
         .withoutTokens(
             token -> token.kind() == TokenList.Kind.SESSION && !token.id().equals(keptSession));
   }
 
   UserRecord withTotp(Optional<Totp> key) {
-    return new UserRecord(name, role, keys, password, tokens, enrollment, links, key);
+    return new UserRecord(name, role, keys, password, tokens, enrollment, links, key, apps);
   }
 
   UserRecord withLinks(List<PendingLink> newLinks) {
-    return new UserRecord(name, role, keys, password, tokens, enrollment, newLinks, totp);
+    return new UserRecord(name, role, keys, password, tokens, enrollment, newLinks, totp, apps);
   }
 
   UserRecord withToken(Token token) {
     List<Token> all = Stream.concat(tokens.stream(), Stream.of(token)).toList();
-    return new UserRecord(name, role, keys, password, all, enrollment, links, totp);
+    return new UserRecord(name, role, keys, password, all, enrollment, links, totp, apps);
   }
 
   /** Removes the matching tokens and all tokens that were created with them. */
@@ -141,7 +143,7 @@ public record UserRecord(
       }
     }
     return new UserRecord(
-        name, role, keys, password, List.copyOf(rest.values()), enrollment, links, totp);
+        name, role, keys, password, List.copyOf(rest.values()), enrollment, links, totp, apps);
   }
 
   UserRecord withoutExpired(Instant now) {
@@ -152,8 +154,7 @@ public record UserRecord(
             password,
             tokens,
             enrollment.filter(code -> now.isBefore(code.expiresAt())),
-            links.stream().filter(link -> now.isBefore(link.expiresAt())).toList(),
-            totp)
+            links.stream().filter(link -> now.isBefore(link.expiresAt())).toList(), totp, apps)
         .withoutTokens(token -> !now.isBefore(token.expiresAt()));
   }
 

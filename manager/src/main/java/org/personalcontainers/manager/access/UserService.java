@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.access;
 
+import org.personalcontainers.core.spec.StackName;
+import java.util.stream.Stream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +49,7 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
                 all.add(
                     user.map(UserService::summary)
                         .orElseGet(
-                            () -> new UserList.User(name, Optional.empty(), 0, 0, false, false))));
+                            () -> new UserList.User(name, Optional.empty(), 0, 0, false, false, List.of()))));
     return new UserList(all);
   }
 
@@ -58,7 +60,7 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
         user.keys().size(),
         user.tokens().size(),
         user.password().isPresent(),
-        user.totp().isPresent());
+        user.totp().isPresent(), user.apps());
   }
 
   /** Adds a user and returns its first enrollment code. */
@@ -182,7 +184,18 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
     return summary(users.update(name, user -> user.withRole(role)));
   }
 
-  /** Sets a password and ends the user's sessions, except that of the caller. */
+  public UserList.User changeApps(UserName name, UserList.AppsChange change) {
+  return summary(users.update(name, user -> {
+    for (StackName app : change.remove()) {
+      if (!user.apps().contains(app)) {
+        throw new UserRequestException(ErrorCode.NOT_FOUND, "user \"%s\" does not have the app \"%s\"".formatted(name, app), "to list each user's apps, run: pcctl user ls");
+      }
+    }
+    return user.withApps(Stream.concat(user.apps().stream().filter(app -> !change.remove().contains(app)), change.add().stream()).distinct().sorted().toList());
+  }));
+}
+
+/** Sets a password and ends the user's sessions, except that of the caller. */
   public void setPassword(Caller caller, UserName name, UserList.PasswordChange change)
       throws InterruptedException {
     boolean own = caller.user().equals(Optional.of(name));

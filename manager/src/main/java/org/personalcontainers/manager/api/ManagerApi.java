@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import org.personalcontainers.manager.workload.login.AppLoginService;
+import org.personalcontainers.manager.access.LoginCodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -56,7 +58,7 @@ public final class ManagerApi implements RequestHandler {
 
   private final ApiContext context;
   private final UserAuthenticator authenticator;
-  private final ApiRouter router;
+  private final ApiRouter router; private final AppLoginService appLogin;
   private volatile RequestHandler forwarder = this;
 
   /** The services that the endpoints use. */
@@ -81,6 +83,9 @@ public final class ManagerApi implements RequestHandler {
             cluster, dependencies.clock(), dependencies.eventLog(), dependencies.agents());
     this.authenticator = new UserAuthenticator(users);
     List<ApiRoute> routes = new ArrayList<>(routes(dependencies, context, users));
+this.appLogin = new AppLoginService(context, users, new LoginCodes(dependencies.self(), dependencies.clock()));
+routes.add(ApiRoute.of(ApiEndpoints.LIST_OWN_APPS, request -> appLogin.links(request.caller())));
+routes.add(ApiRoute.of(ApiEndpoints.OPEN_APP, (request, body) -> appLogin.open(request.caller(), request.path(ApiParameters.STACK), body)));
     routes.add(
         new WatchEndpoint(
                 context,
@@ -184,7 +189,7 @@ public final class ManagerApi implements RequestHandler {
    */
   private static ApiRoute requireCurrentUsers(ApiRoute route, ClusterAccess cluster) {
     ApiEndpoint<?, ?> endpoint = route.endpoint();
-    if (endpoint.role().filter(role -> role != UserRole.VIEWER).isEmpty()
+    if (endpoint.role().filter(role -> role.includes(UserRole.DEPLOYER)).isEmpty()
         || List.of(ApiEndpoints.RUN_DIAGNOSTICS, ApiEndpoints.EXEC, ApiEndpoints.SEND_EXEC_INPUT)
             .contains(endpoint)) {
       return route;
@@ -218,7 +223,9 @@ public final class ManagerApi implements RequestHandler {
     return router;
   }
 
-  public UserAuthenticator authenticator() {
+  public AppLoginService appLogin() { return appLogin; }
+
+public UserAuthenticator authenticator() {
     return authenticator;
   }
 

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.api;
 
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
+import org.personalcontainers.core.spec.StackName;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +57,7 @@ record UserEndpoints(
         ApiRoute.of(ApiEndpoints.ADD_USER, this::add),
         ApiRoute.of(ApiEndpoints.CREATE_ENROLLMENT, this::enroll),
         ApiRoute.of(ApiEndpoints.SET_USER_ROLE, this::setRole),
-        ApiRoute.of(ApiEndpoints.SET_PASSWORD, this::setPassword),
+        ApiRoute.of(ApiEndpoints.CHANGE_USER_APPS, this::changeApps), ApiRoute.of(ApiEndpoints.SET_PASSWORD, this::setPassword),
         ApiRoute.of(
             ApiEndpoints.ENABLE_TOTP, (request, body) -> setTotp(request, Optional.of(body))),
         ApiRoute.of(ApiEndpoints.DISABLE_TOTP, request -> setTotp(request, Optional.empty())),
@@ -139,7 +141,19 @@ record UserEndpoints(
     return user;
   }
 
-  private NoBody setPassword(ApiRequest request, UserList.PasswordChange body)
+  private UserList.User changeApps(ApiRequest request, UserList.AppsChange change) {
+  for (StackName app : change.add()) {
+    if (new StackStateLookup(context, app).currentContent().isEmpty()) {
+      throw ApiException.notFound("stack \"" + app + "\" not found", "to list stacks, run: pcctl stack ls");
+    }
+  }
+  UserName name = request.path(ApiParameters.USER);
+  UserList.User user = users(request).changeApps(name, change);
+  recordEvent(request, EventType.USER_APPS_CHANGED, name, "set the apps of user " + name + " to " + user.apps());
+  return user;
+}
+
+private NoBody setPassword(ApiRequest request, UserList.PasswordChange body)
       throws InterruptedException {
     UserName name = request.path(ApiParameters.USER);
     users(request).setPassword(request.caller(), name, body);

@@ -246,7 +246,7 @@ public final class Manager implements AutoCloseable {
                 new RateLimitFilter(System::nanoTime, Thread::sleep),
                 api.authenticator()::isTrusted,
                 self::revokedKeys,
-                new WebUiHandler("/ui", routes))));
+                new WebUiHandler("/ui", api.appLogin().forAgents(routes)))));
   }
 
   private static UsageMonitor usageMonitor(ClusterLifecycle cluster, AgentConnector connector) {

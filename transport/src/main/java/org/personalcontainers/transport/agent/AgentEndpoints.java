@@ -1,5 +1,7 @@
 package org.personalcontainers.transport.agent;
 
+import org.personalcontainers.core.login.LoginCode;
+import org.personalcontainers.core.login.LoginSessions;
 import static org.personalcontainers.core.api.ApiEndpoint.declare;
 import static org.personalcontainers.core.api.ApiParameters.EXEC_SESSION;
 import static org.personalcontainers.core.api.ApiParameters.HASH;
@@ -393,7 +395,13 @@ public final class AgentEndpoints {
           .body(ForwardedJoin.class)
           .returns(JoinDecision.class);
 
-  private AgentEndpoints() {}
+  // Served by managers to the agents of ingress nodes
+
+public static final ApiEndpoint<NoBody, LoginSessions> GET_LOGIN_SESSIONS = declare("GET", "/v1/login-sessions", "Get the sessions that can open apps").returns(LoginSessions.class);
+
+public static final ApiEndpoint<LoginCode, NoBody> REDEEM_LOGIN_CODE = declare("POST", "/v1/login-codes", "Use up a code; 403 if it is used or expired").body(LoginCode.class).returns(NoBody.class);
+
+private AgentEndpoints() {}
 
   /** The agent forwards this request to the manager's socket. Only managers know its types. */
   public static <Q, R> ApiEndpoint<Q, R> memberCommand(Class<Q> command, Class<R> status) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.agent.docker.stack;
 
+import org.personalcontainers.core.login.LoginRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -184,7 +185,7 @@ class LongTaskListTest extends StackDaemonFixture {
               () -> {
                 throw new IllegalStateException("no other agent should be contacted");
               },
-              () -> RevokedKeys.NONE);
+              () -> RevokedKeys.NONE, () -> LoginRoute.PLACEHOLDER);
       RemotePeer traefik = new RemotePeer.LocalUser("root", "root");
       return proxy.handle(
           new ServerRequest("GET", "/services", new TreeMap<>(), new byte[0], traefik));

@@ -84,7 +84,7 @@ final class PortConflictCheck {
             new ReservedPorts(Protocol.UDP, new Range(4789, 4789), "swarm"),
             new ReservedPorts(Protocol.TCP, new Range(7946, 7946), "swarm"),
             new ReservedPorts(Protocol.UDP, new Range(7946, 7946), "swarm"),
-            new ReservedPorts(Protocol.TCP, new Range(7670, 7674), "managers and agents"),
+            new ReservedPorts(Protocol.TCP, new Range(7670, 7675), "managers and agents"),
             new ReservedPorts(Protocol.TCP, new Range(24_007, 24_135), "GlusterFS"));
 
     /** Returns the reserved ports that overlap the published range, if any. */

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.workload.check;
 
+import org.personalcontainers.core.api.ApiError;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
 import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +106,10 @@ public record InternalIngressCheck(IngressSpec ingress) {
     if (StackCatalogue.INGRESS_STACKS.contains(name) && IngressNetworks.attached(input.stacks()).orElse(0) < IngressNetworks.highestInUse(input.stacks())) {
   return Optional.of(new Mismatch(name, true, "it lacks the networks of isolated stacks, which wait for it",
       "deploy it again; the service that receives the requests needs the container label " + IngressSpec.LABEL));
+}
+Optional<ApiError> noLogin = LoginCheck.obstacle(input.spec(), input.stacks()).filter(_ -> LoginLabels.isUsed(revision.stack()));
+if (noLogin.isPresent()) {
+  return noLogin.map(it -> new Mismatch(name, false, "nobody can open it, because " + it.message(), it.remedy()));
 }
 if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
       String source = StackCatalogue.contains(revision.file()) ? revision.file() : "FILE";

@@ -83,7 +83,7 @@ public record AppDeployment(ApiContext context, StackName name, AppChange change
     if (!current.logins().isEmpty()
         && app.web().isPresent()
         && app.logins().isEmpty()
-        && !change.open().orElse(false)) {
+        && !change.open().orElse(false) && !change.access().flatMap(AccessChange::login).orElse(false)) {
       throw ApiException.unprocessable(
           "app " + name + " currently requires a password, but --auth is missing",
           "use --auth %s to keep authentication, or --open to remove it%s"

@@ -1,5 +1,7 @@
 package org.personalcontainers.manager.workload.deploy;
 
+import org.personalcontainers.manager.workload.check.LoginCheck;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.yaml.NetworkAttachments;
@@ -149,7 +151,7 @@ public record DeployRequestParser(
         VolumePlacement.Placed placed =
             placement.place(name, onNodes, previous, binds.withoutContent());
         yield new Parsed(
-            render(input.request(), withIngress(placed.file()),
+            render(input.request(), withIngress(withLogin(placed.file(), spec)),
                 files,
                 VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
                 attribution,
@@ -174,7 +176,12 @@ public record DeployRequestParser(
     };
   }
 
-  private ComposeFile withIngress(ComposeFile file) {
+  private ComposeFile withLogin(ComposeFile file, ClusterSpec spec) {
+  boolean isAvailable = LoginCheck.obstacle(spec, placement.input().stacks()).isEmpty();
+  return FormValues.field("login", () -> LoginLabels.apply(file, name, isAvailable));
+}
+
+private ComposeFile withIngress(ComposeFile file) {
   SortedMap<StackName, DesiredStack> stacks = placement.input().stacks();
   if (StackCatalogue.INGRESS_STACKS.contains(name)) {
     return FormValues.field(name.value(), () -> NetworkAttachments.withPool(file, stacks));

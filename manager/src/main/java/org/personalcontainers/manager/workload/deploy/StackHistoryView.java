@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.workload.deploy;
 
+import org.personalcontainers.core.compose.yaml.LoginLabels;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ public record StackHistoryView(ApiContext context, StackName name) {
         StackExtensions.notes(revision.text(), new VariableValues(masked)),
         RenderedServices.parse(revision.stack().compose())
             .map(it -> StackUrls.ports(it.file()))
-            .orElse(List.of()));
+            .orElse(List.of()), LoginLabels.hosts(revision.stack()));
   }
 
   /** Returns the status of the current revision, and of the running one if it is another. */

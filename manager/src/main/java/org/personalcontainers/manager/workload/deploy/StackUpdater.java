@@ -1,5 +1,6 @@
 package org.personalcontainers.manager.workload.deploy;
 
+import org.personalcontainers.manager.workload.check.LoginCheck;
 import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.check.IsolationWarnings;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
     warnings.addAll(
         new InternalIngressCheck(context.state().spec().ingress())
             .validate(name, parsed.revision()));
-    warnings.addAll(haproxyWarnings(parsed.revision()));
+    warnings.addAll(new LoginCheck(context.state(), name).validate(parsed.revision())); warnings.addAll(haproxyWarnings(parsed.revision()));
     warnings.addAll(networkWarnings(parsed.revision())); warnings.addAll(new IsolationWarnings(name, context.state().stacks()).of(currentRevision(), parsed.revision()));
     leftVolumes(parsed.revision())
         .forEach(
@@ -423,7 +424,7 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
                     .overrides()
                     .forEach((service, change) -> markers.put(service, change.markers())));
     List<String> allWarnings = new ArrayList<>(warnings);
-    for (ManualScale scale : manualScales()) {
+    currentRevision().flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack())).ifPresent(allWarnings::add); for (ManualScale scale : manualScales()) {
       markers.merge(
           scale.service(), ServiceOverride.ofRestore(revision.number()), ServiceOverride::after);
       allWarnings.add("service " + scale.describe() + "; this deployment replaces that change");
