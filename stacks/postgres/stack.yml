@@ -8,7 +8,7 @@ x-settings:
   POSTGRES_MEMORY: {default: 512M}
   POSTGRES_VERSION: {default: "17.11"}
 x-notes: |
-  Services on the network ${POSTGRES_NETWORK:-${PCCTL_STACK:-postgres}_clients} connect to postgres:5432 as the user ${POSTGRES_USER}.
+  Services on the network ${POSTGRES_NETWORK:-${PCCTL_STACK:-postgres}_clients} connect to ${PCCTL_STACK:-postgres}_postgres:5432 as the user ${POSTGRES_USER}.
   To run SQL: pcctl stack exec -it ${PCCTL_STACK:-postgres} postgres psql
 services:
   postgres:

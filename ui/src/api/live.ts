@@ -27,7 +27,9 @@ export const isStale = signal(false);
 
 /** Whether the stream was closed for a hidden tab, and no message has arrived since. */
 export const isConnecting = signal(true);
-export const isReadOnly = computed(() => hasRole("viewer") && (isStale.value || isConnecting.value || !!connectionError.value));
+export const isReadOnly = computed(
+  () => hasRole("viewer") && (isStale.value || isConnecting.value || !!connectionError.value),
+);
 
 function apply(update: Schemas["ClusterUpdate"]) {
   batch(() => {

@@ -19,11 +19,11 @@ import { duration, label, printable, sentence } from "../format";
 export type Tone = "good" | "warning" | "bad" | "info" | "neutral";
 
 const STATES: Record<Exclude<Tone, "neutral">, string> = {
-  good: "healthy ready running completed scheduled online valid passed succeeded mounted in-use leader reachable create active",
+  good: "deployed healthy ready running completed scheduled online valid passed succeeded mounted in-use leader reachable create active",
   warning:
-    "degraded skipped missed warning modified rolled-back drain pause slow disruptive read-only emptied",
+    "conflict missing degraded skipped missed warning modified rolled-back drain pause slow disruptive read-only emptied",
   bad: "critical error unreachable failed rejected offline unavailable split-brain dead disconnected not-mounted destructive remove",
-  info: "starting waiting pending preparing removing reconciling update info",
+  info: "deploying starting waiting pending preparing removing reconciling update info",
 };
 
 /** Returns the color of a state. States have the same meaning across the API. */

@@ -10,6 +10,7 @@ const PAGES: [codes: RegExp, name: string, href: string][] = [
   [/^(volume|heal|brick|block|database)-/, "Storage", "/storage"],
   [/^(vip|dynamic|dns-record|cpu)-/, "Nodes", "/nodes"],
   [/^certificate-/, "Certificates", "/settings/certificates"],
+  [/^source-/, "Git sources", "/deploy/git"],
   [/^alert-/, "Alerts", "/events"],
   [/^configuration-/, "cluster.yml", "/settings"],
 ];

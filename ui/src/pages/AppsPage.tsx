@@ -20,7 +20,6 @@ export async function logOut() {
   }
 }
 
-
 /** The only page of a guest. Other users see it if they cannot open an app. */
 export function AppsPage({ error }: { error?: Error }) {
   const links = useQuery(() => data(api.GET("/v1/session/apps")), refresh.onChange);
@@ -33,16 +32,36 @@ export function AppsPage({ error }: { error?: Error }) {
         <h1>Your apps</h1>
         <ErrorNotice error={error} />
         <Loaded query={links}>
-          {({ apps }) => apps.length ? <Properties values={Object.fromEntries(apps.map(({ name, urls }) => [name, <AppLinks urls={urls} />]))} />
-            : <Empty icon={Boxes} title="No apps">An admin chooses the apps that you can open.</Empty>}
+          {({ apps }) =>
+            apps.length ? (
+              <Properties
+                values={Object.fromEntries(apps.map(({ name, urls }) => [name, <AppLinks urls={urls} />]))}
+              />
+            ) : (
+              <Empty icon={Boxes} title="No apps">
+                An admin chooses the apps that you can open.
+              </Empty>
+            )
+          }
         </Loaded>
         <p class="muted">You are logged in as {user.value?.name}.</p>
         <div class="row">
-          {me?.role === "guest" && <>
-            <ActionButton needs="guest" action={() => setPassword(me.name)}>Set password</ActionButton>
-            <ActionButton needs="guest" action={() => (me.hasTotp ? disableTotp(me.name, true) : enableTotp(me.name))}>Turn {me.hasTotp ? "off" : "on"} one-time codes</ActionButton>
-          </>}
-          <Button icon={LogOut} onClick={logOut}>Log out</Button>
+          {me?.role === "guest" && (
+            <>
+              <ActionButton needs="guest" action={() => setPassword(me.name)}>
+                Set password
+              </ActionButton>
+              <ActionButton
+                needs="guest"
+                action={() => (me.hasTotp ? disableTotp(me.name, true) : enableTotp(me.name))}
+              >
+                Turn {me.hasTotp ? "off" : "on"} one-time codes
+              </ActionButton>
+            </>
+          )}
+          <Button icon={LogOut} onClick={logOut}>
+            Log out
+          </Button>
         </div>
       </div>
       <ActionHost />
@@ -56,7 +75,9 @@ export function OpenAppPage() {
   useEffect(() => {
     const { stack = "", url = "", state = "" } = Object.fromEntries(new URLSearchParams(location.search));
     data(api.POST("/v1/session/apps/{stack}", { params: { path: { stack } }, body: { url, state } })).then(
-      (next) => location.replace(next.url + location.hash), setError);
+      (next) => location.replace(next.url + location.hash),
+      setError,
+    );
   }, []);
   return error ? <AppsPage error={error} /> : <Loading />;
 }

@@ -14,7 +14,7 @@ const TOTP: Field = { name: "totp", label: "One-time code", autocomplete: "one-t
 function takeCode(): string | null {
   const code = new URLSearchParams(location.hash.slice(1)).get("code");
   if (location.pathname !== "/login") return null;
-history.replaceState(null, "", "/");
+  history.replaceState(null, "", "/");
   return code;
 }
 

@@ -1,4 +1,4 @@
 ---
 glusterfs_packages:
-  Debian: [glusterfs-server, glusterfs-client, nftables, jq, rsync, restic, sqlite3, keepalived]
-  Archlinux: [glusterfs, nftables, jq, rsync, restic, sqlite]
+  Debian: [glusterfs-server, glusterfs-client, nftables, git, jq, rsync, restic, sqlite3, keepalived]
+  Archlinux: [glusterfs, nftables, git, jq, rsync, restic, sqlite]

@@ -58,7 +58,8 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     .filter(Boolean)
     .map((line) => (line.includes("=") ? line : `${line}=auto`));
   const changesStorage = storage.join("\n") !== deployedStorage;
-  const hasLogin = values[LOGIN.name] === "true"; const deploy: Action = {
+  const hasLogin = values[LOGIN.name] === "true";
+  const deploy: Action = {
     title: `Deploy ${stack}`,
     confirm: "Deploy",
     command: () =>
@@ -67,7 +68,8 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
         stack,
         values.variables && "--env-file=.env",
         changesDomains && `--domain=${domains.join(",") || "none"}`,
-        hasLogin && "--auth=cluster", ...storage.map((choice) => changesStorage && `--storage=${choice}`),
+        hasLogin && "--auth=cluster",
+        ...storage.map((choice) => changesStorage && `--storage=${choice}`),
       ),
     commandNote:
       deployed &&
@@ -79,7 +81,8 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
         body: {
           text,
           values: {
-            ...keyValues(values.variables), ...(hasLogin && { [LOGIN.name]: "cluster" }),
+            ...keyValues(values.variables),
+            ...(hasLogin && { [LOGIN.name]: "cluster" }),
             ...(changesDomains && { [DOMAINS]: domains.join(",") }),
             ...(changesStorage && { [STORAGE]: storage.join(",") }),
           },
@@ -98,7 +101,11 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
       action={whenApplied(deploy, discard)}
     >
       {!deployed && <Fields fields={[NAME]} values={values} onChange={setValues} />}
-      <Fields fields={deployed ? [DOMAIN] : [DOMAIN, LOGIN]} values={{ domains: deployedDomains, ...values }} onChange={setValues} />
+      <Fields
+        fields={deployed ? [DOMAIN] : [DOMAIN, LOGIN]}
+        values={{ domains: deployedDomains, ...values }}
+        onChange={setValues}
+      />
       <details>
         <summary>Choose storage</summary>
         <Fields

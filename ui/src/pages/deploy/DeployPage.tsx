@@ -2,11 +2,12 @@ import { Lock } from "lucide-preact";
 import { hasRole } from "../../api/client";
 import { Card, Empty, Notice, Page, Tabs } from "../../components/basics";
 import { hasIngress } from "../../components/setup";
+import { Sources } from "../../components/sources";
 import { AppForm } from "./AppForm";
 import { CatalogueEntry, CatalogueList } from "./catalogue";
 import { ComposeForm } from "./ComposeForm";
 
-const TABS = { image: "Image", compose: "Compose file", catalogue: "Catalogue" };
+const TABS = { image: "Image", compose: "Compose file", catalogue: "Catalogue", git: "Git" };
 
 export function DeployPage({ tab = "image", entry }: { tab?: string; entry?: string }) {
   if (!hasRole("deployer")) {
@@ -32,6 +33,8 @@ export function DeployPage({ tab = "image", entry }: { tab?: string; entry?: str
         ) : (
           <CatalogueList />
         )
+      ) : tab === "git" ? (
+        <Sources />
       ) : tab === "compose" ? (
         <Card>
           <ComposeForm />

@@ -83,7 +83,8 @@ export function toChange(before: Values, after: Values): Schemas["AppChange"] {
     },
     memory: text("memory", "0"),
     cpus: text("cpus", "0"),
-    autoUpdate: text("autoUpdate", "off"), access: after.clusterLogin === "true" ? { login: true } : undefined,
+    autoUpdate: text("autoUpdate", "off"),
+    access: after.clusterLogin === "true" ? { login: true } : undefined,
   };
 }
 
@@ -100,7 +101,10 @@ export function toOptions({
   health,
   replicas,
   memory,
-  cpus, autoUpdate, access, }: Schemas["AppChange"]): string[] {
+  cpus,
+  autoUpdate,
+  access,
+}: Schemas["AppChange"]): string[] {
   const lists = {
     domain: domains,
     publish,
@@ -111,7 +115,8 @@ export function toOptions({
   };
   return [
     ...(internal === undefined ? [] : [internal ? "--internal" : "--public"]),
-    ...(access?.login ? ["--auth=cluster"] : []), ...Object.entries(lists).flatMap(([name, change]) =>
+    ...(access?.login ? ["--auth=cluster"] : []),
+    ...Object.entries(lists).flatMap(([name, change]) =>
       change
         ? [
             ...change.remove.map((item) => `--${name}-rm=${item}`),

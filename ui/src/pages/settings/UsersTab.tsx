@@ -91,11 +91,27 @@ function changeApps({ name, apps }: Schemas["UserList.User"], all: string[]): Ac
   });
   return {
     title: `Choose the apps of ${name}`,
-    description: choices.length ? "These apps are behind the cluster's login." : "No app is behind the cluster's login yet. Turn it on in the Access tab of a stack.",
+    description: choices.length
+      ? "These apps are behind the cluster's login."
+      : "No app is behind the cluster's login yet. Turn it on in the Access tab of a stack.",
     confirm: "Save",
-    fields: choices.map((app) => ({ name: app, label: app, type: "checkbox", initial: String(apps.includes(app)) })),
-    command: (values) => pcctl("user update", name, ...change(values).add.map((app) => `--app=${app}`), ...change(values).remove.map((app) => `--app-rm=${app}`)),
-    run: (values) => api.POST("/v1/users/{user}/apps", { params: { path: { user: name } }, body: change(values) }).then(() => `Changed the apps of ${name}.`),
+    fields: choices.map((app) => ({
+      name: app,
+      label: app,
+      type: "checkbox",
+      initial: String(apps.includes(app)),
+    })),
+    command: (values) =>
+      pcctl(
+        "user update",
+        name,
+        ...change(values).add.map((app) => `--app=${app}`),
+        ...change(values).remove.map((app) => `--app-rm=${app}`),
+      ),
+    run: (values) =>
+      api
+        .POST("/v1/users/{user}/apps", { params: { path: { user: name } }, body: change(values) })
+        .then(() => `Changed the apps of ${name}.`),
   };
 }
 
@@ -164,7 +180,8 @@ const removeToken = ({ id, user: owner }: Schemas["TokenList.Token"]): Action =>
     api.DELETE("/v1/tokens/{token}", { params: { path: { token: id } } }).then(() => `Removed token ${id}.`),
 });
 
-function Users() { const apps = useQuery(() => data(api.GET("/v1/session/apps")), refresh.onEvent).value?.apps;
+function Users() {
+  const apps = useQuery(() => data(api.GET("/v1/session/apps")), refresh.onEvent).value?.apps;
   const list = useQuery(() => data(api.GET("/v1/users")), refresh.onEvent);
   return (
     <Card
@@ -183,14 +200,23 @@ function Users() { const apps = useQuery(() => data(api.GET("/v1/session/apps"))
               Name: ({ name }) => <span class="name">{name}</span>,
               Role: ({ role }) => <Tag>{role ?? "unreadable"}</Tag>,
               Password: ({ hasPassword }) => (hasPassword ? "Set" : "None"),
-              Apps: (row) => row.role === "admin" ? "All" : row.apps.join(", ") || "–", Certificates: ({ certificates }) => certificates,
+              Apps: (row) => (row.role === "admin" ? "All" : row.apps.join(", ") || "–"),
+              Certificates: ({ certificates }) => certificates,
               Actions: (row) =>
                 row.name !== user.value?.name &&
                 Object.entries({
                   "Login link": () => createLink(row.name),
                   Password: () => setPassword(row.name),
                   ...(row.hasTotp && { "Turn off codes": () => disableTotp(row.name) }),
-                  ...(apps && row.role !== "admin" && { Apps: () => changeApps(row, apps.map(({ name }) => name)) }), Role: () => changeRole(row),
+                  ...(apps &&
+                    row.role !== "admin" && {
+                      Apps: () =>
+                        changeApps(
+                          row,
+                          apps.map(({ name }) => name),
+                        ),
+                    }),
+                  Role: () => changeRole(row),
                   Remove: () => removeUser(row.name),
                 }).map(([name, action]) => (
                   <ActionButton needs="admin" aria-label={`${name}: ${row.name}`} action={action}>

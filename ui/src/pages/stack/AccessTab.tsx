@@ -10,50 +10,84 @@ import { stackChange } from "../../components/plans";
 import { pcctl } from "../../format";
 import type { StackProps } from "./StackPage";
 
-const list = (text: string) => text.split(/[\s,]+/).filter(Boolean).join(",");
+const list = (text: string) =>
+  text
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .join(",");
 
 /** Each field has the name of the variable in which the stack keeps it. */
 type Setting = Field & { stored: (value: string) => string; option: (stored: string) => string };
 
 export const LOGIN: Setting = {
-  name: "PCCTL_LOGIN", label: "Require the cluster's login", type: "checkbox",
-  stored: (value) => (value === "true" ? "cluster" : "none"), option: (stored) => `--auth=${stored}`,
+  name: "PCCTL_LOGIN",
+  label: "Require the cluster's login",
+  type: "checkbox",
+  stored: (value) => (value === "true" ? "cluster" : "none"),
+  option: (stored) => `--auth=${stored}`,
 };
 
 const DETAILS: Setting[] = [
-  { name: "PCCTL_LOGIN_HEADER", label: "Send the user's name to the app as Remote-User", type: "checkbox",
-    stored: String, option: (stored) => `--auth-header=${stored === "true" ? "on" : "off"}` },
-  { name: "PCCTL_LOGIN_EXEMPT", label: "Paths without a login", placeholder: "/api/webhook",
+  {
+    name: "PCCTL_LOGIN_HEADER",
+    label: "Send the user's name to the app as Remote-User",
+    type: "checkbox",
+    stored: String,
+    option: (stored) => `--auth-header=${stored === "true" ? "on" : "off"}`,
+  },
+  {
+    name: "PCCTL_LOGIN_EXEMPT",
+    label: "Paths without a login",
+    placeholder: "/api/webhook",
     hint: "For native clients and webhooks. Anyone can reach these paths and everything below them.",
-    stored: list, option: (stored) => `--auth-exempt=${stored || "none"}` },
+    stored: list,
+    option: (stored) => `--auth-exempt=${stored || "none"}`,
+  },
 ];
 
 const NETWORKS: Setting = {
-  name: "PCCTL_NETWORKS", label: "Shared networks", placeholder: "postgres_clients",
+  name: "PCCTL_NETWORKS",
+  label: "Shared networks",
+  placeholder: "postgres_clients",
   hint: "All stacks on such a network can connect to each other, without the login.",
-  stored: list, option: (stored) => `--network=${stored || "none"}`,
+  stored: list,
+  option: (stored) => `--network=${stored || "none"}`,
 };
 
 function AccessForm({ deployed, command }: { deployed: Schemas["StackDetails"]; command: string }) {
   const before: Values = { ...deployed.settings, [LOGIN.name]: String(deployed.loginHosts.length > 0) };
   const [values, setValues] = useState(before);
-  const fields = [...(deployed.urls.length ? [LOGIN] : []), ...(values[LOGIN.name] === "true" ? DETAILS : []), NETWORKS];
-  const changes = fields.filter(({ name }) => values[name] !== before[name]).map((field) => ({ ...field, value: field.stored(values[field.name] ?? "") }));
+  const fields = [
+    ...(deployed.urls.length ? [LOGIN] : []),
+    ...(values[LOGIN.name] === "true" ? DETAILS : []),
+    NETWORKS,
+  ];
+  const changes = fields
+    .filter(({ name }) => values[name] !== before[name])
+    .map((field) => ({ ...field, value: field.stored(values[field.name] ?? "") }));
   const deploy: Action = {
     title: `Change the access to ${deployed.name}`,
     confirm: "Deploy",
     command: () => pcctl(command, deployed.name, ...changes.map(({ option, value }) => option(value))),
-    ...stackChange((query) => api.POST("/v1/stacks/{stack}/compose", {
-      params: { path: { stack: deployed.name }, query },
-      body: { text: deployed.text, values: Object.fromEntries(changes.map(({ name, value }) => [name, value])), baseRevision: deployed.revision.number },
-    })),
+    ...stackChange((query) =>
+      api.POST("/v1/stacks/{stack}/compose", {
+        params: { path: { stack: deployed.name }, query },
+        body: {
+          text: deployed.text,
+          values: Object.fromEntries(changes.map(({ name, value }) => [name, value])),
+          baseRevision: deployed.revision.number,
+        },
+      }),
+    ),
   };
   return (
     <div class="narrow column">
       <Card>
         <PlanForm action={deploy}>
           <p class="muted">
-            {deployed.loginHosts.length ? `The cluster's login protects ${deployed.loginHosts.join(", ")}. An admin chooses its users in the settings.` : "The cluster's login is not in front of this stack."}
+            {deployed.loginHosts.length
+              ? `The cluster's login protects ${deployed.loginHosts.join(", ")}. An admin chooses its users in the settings.`
+              : "The cluster's login is not in front of this stack."}
           </p>
           <Fields fields={fields} values={values} onChange={setValues} />
         </PlanForm>
@@ -63,7 +97,19 @@ function AccessForm({ deployed, command }: { deployed: Schemas["StackDetails"]; 
 }
 
 export function AccessTab({ stack }: StackProps) {
-  const details = useQuery(() => data(api.GET("/v1/stacks/{stack}", { params: { path: { stack: stack.name } } })), refresh.onChange, [stack.source?.content]);
-  const command = isApp(stack) ? "app update" : stack.source?.file === stack.name ? "stack deploy" : "stack deploy compose.yml --name";
-  return <Loaded query={details}>{(deployed) => <AccessForm key={deployed.revision.number} {...{ deployed, command }} />}</Loaded>;
+  const details = useQuery(
+    () => data(api.GET("/v1/stacks/{stack}", { params: { path: { stack: stack.name } } })),
+    refresh.onChange,
+    [stack.source?.content],
+  );
+  const command = isApp(stack)
+    ? "app update"
+    : stack.source?.file === stack.name
+      ? "stack deploy"
+      : "stack deploy compose.yml --name";
+  return (
+    <Loaded query={details}>
+      {(deployed) => <AccessForm key={deployed.revision.number} {...{ deployed, command }} />}
+    </Loaded>
+  );
 }

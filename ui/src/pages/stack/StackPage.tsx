@@ -7,6 +7,7 @@ import { ActionButton, type Action } from "../../components/actions";
 import { AppLinks, Empty, Menu, Page, State, Tabs, Tag } from "../../components/basics";
 import { isApp, withFindings } from "../../components/cluster";
 import { Passwords, stackChange } from "../../components/plans";
+import { isAttached, useSources } from "../../components/sources";
 import { Deletion, needsApproval } from "../../components/volumes";
 import { pcctl } from "../../format";
 import { AccessTab } from "./AccessTab";
@@ -25,7 +26,8 @@ export type StackProps = { stack: Schemas["StackList.Stack"] };
 const TABS = [
   { id: "services", name: "Services", Content: ServicesTab, role: "viewer" },
   { id: "settings", name: "Edit", Content: SettingsTab, role: "deployer" },
-  { id: "access", name: "Access", Content: AccessTab, role: "deployer" }, { id: "jobs", name: "Jobs", Content: JobsTab, role: "viewer" },
+  { id: "access", name: "Access", Content: AccessTab, role: "deployer" },
+  { id: "jobs", name: "Jobs", Content: JobsTab, role: "viewer" },
   { id: "logs", name: "Logs", Content: LogsTab, role: "deployer" },
   { id: "terminal", name: "Terminal", Content: TerminalTab, role: "deployer" },
   { id: "files", name: "Files", Content: FilesTab, role: "deployer" },
@@ -167,6 +169,7 @@ export function StackPage({ name, tab }: { name: string; tab?: string }) {
   const stack = stacks.value!.stacks.find((candidate) => candidate.name === name);
   const { id, Content, role } = TABS.find((candidate) => candidate.id === tab) ?? TABS[0];
   const owner = useQuery(() => data(api.GET("/v1/stack-owners")), refresh.onEvent).value?.owners[name];
+  const source = useSources().value?.sources.find(({ status }) => isAttached(status.stacks[name]));
   if (!stack) {
     return (
       <Page title={name} parent={["Stacks and apps", "/stacks"]}>
@@ -181,7 +184,7 @@ export function StackPage({ name, tab }: { name: string; tab?: string }) {
       badges={
         <>
           <State value={withFindings(stack.state, "stack", stack.name)} />
-          {owner && <Tag>owner: {owner}</Tag>}
+          {source ? <Tag>from Git: {source.name}</Tag> : owner && <Tag>owner: {owner}</Tag>}
         </>
       }
       subtitle={<AppLinks {...stack} />}

@@ -1,7 +1,5 @@
 package org.personalcontainers.agent;
 
-import org.personalcontainers.agent.network.DockerBridge;
-import org.personalcontainers.agent.login.ForwardAuthServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,7 +47,9 @@ import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.agent.jobs.PauseDetector;
 import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.jobs.StepRunner;
+import org.personalcontainers.agent.login.ForwardAuthServer;
 import org.personalcontainers.agent.logs.LogEndpoint;
+import org.personalcontainers.agent.network.DockerBridge;
 import org.personalcontainers.agent.prometheus.DockerMetricsEndpoint;
 import org.personalcontainers.agent.prometheus.PrometheusFiles;
 import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint;
@@ -155,7 +155,8 @@ public final class Agent implements AutoCloseable {
   private final BoundedHttpServer socketServer;
   private final Optional<DockerProxyListener> socketProxy;
   private final AcmeChallengeServer challenges = new AcmeChallengeServer();
-  private final ForwardAuthServer login; private final BoundedHttpServer tlsServer;
+  private final ForwardAuthServer login;
+  private final BoundedHttpServer tlsServer;
 
   private Agent(AgentPaths paths, Consumer<String> log, Runnable restart) throws IOException {
     this.paths = paths;
@@ -214,7 +215,9 @@ public final class Agent implements AutoCloseable {
         createRouter(
             new AgentAuthorizer(new UnixGroups(paths.groupFile()), revokedKeys::keys), manager);
     this.socketServer = BoundedHttpServer.forOperators(paths.socket(), router);
-    this.login = new ForwardAuthServer(paths.ingress(), new DockerBridge(new ProcessCommandRunner(List.of())), joinService::tls, log); this.socketProxy = openSocketProxy(log);
+    DockerBridge bridge = new DockerBridge(new ProcessCommandRunner(List.of()));
+    this.login = new ForwardAuthServer(paths.ingress(), bridge, joinService::tls, log);
+    this.socketProxy = openSocketProxy(log);
     this.tlsServer =
         BoundedHttpServer.tls(
             paths.listenAddress(),
@@ -288,7 +291,8 @@ public final class Agent implements AutoCloseable {
     Thread.ofVirtual().name("task-count-watcher").start(agent.taskCountWatcher()::run);
     PeriodicTask.every(
         PauseDetector.TICK_INTERVAL, "detect pauses", log, agent.pauseDetector::tick);
-    agent.joinService.start(); agent.login.resume();
+    agent.joinService.start();
+    agent.login.resume();
     // A mount can come up without a step, for example at boot. Containers that started earlier do
     // not
     // see it, and the manager cannot detect this, because the node looks healthy.
@@ -356,7 +360,11 @@ public final class Agent implements AutoCloseable {
           DockerProxyListener.open(
               paths.ingress(),
               DockerSocketProxy.forDaemon(
-                  paths.dockerSocket(), largeResponseLock, joinService::tls, revokedKeys::keys, login::url)));
+                  paths.dockerSocket(),
+                  largeResponseLock,
+                  joinService::tls,
+                  revokedKeys::keys,
+                  login::url)));
     } catch (IOException e) {
       log.accept("cannot open the Docker socket proxy for Traefik: " + e.getMessage());
       return Optional.empty();
@@ -543,7 +551,8 @@ public final class Agent implements AutoCloseable {
     if (socketProxy.isPresent()) {
       socketProxy.get().close();
     }
-    challenges.close(); login.close();
+    challenges.close();
+    login.close();
     tlsServer.close();
     joinService.close();
   }

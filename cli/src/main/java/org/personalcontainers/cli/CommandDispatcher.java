@@ -31,6 +31,7 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.registry.RegistryCommands;
 import org.personalcontainers.cli.secret.SecretCommands;
 import org.personalcontainers.cli.share.ShareCommands;
+import org.personalcontainers.cli.source.SourceCommands;
 import org.personalcontainers.cli.stack.StackCommands;
 import org.personalcontainers.cli.user.TokenCommands;
 import org.personalcontainers.cli.user.UiCommand;
@@ -54,6 +55,7 @@ record CommandDispatcher(CliConsole console) {
         new Subcommand<>("node", "Manage nodes", NodeCommands::group),
         new Subcommand<>("network", "Manage networks", NetworkCommands::group),
         new Subcommand<>("share", "Manage NAS shares", ShareCommands::group),
+        new Subcommand<>("source", "Deploy stacks from Git repositories", SourceCommands::group),
         new Subcommand<>("volume", "Manage volumes", VolumeCommands::group),
         new Subcommand<>("backup", "Make, test and restore backups", BackupCommands::group),
         new Subcommand<>(

@@ -84,7 +84,7 @@ final class UserCommandsTest {
 
     assertEquals("Password of user ci set.\n", set.out(), set.err());
     assertEquals(
-        "NAME  ROLE    CERTIFICATES  TOKENS  PASSWORD\nci    viewer  0             0       yes\n",
+        "NAME  ROLE    CERTIFICATES  TOKENS  PASSWORD  APPS\nci    viewer  0             0       yes       none\n",
         succeed("user ls"));
     succeed("user rm ci --yes");
     assertEquals(1, succeed("user ls").lines().count());

@@ -4,7 +4,7 @@ services:
     hostname: blog
     networks:
       - default
-      - proxy_traefik
+      - proxy_isolated
     deploy:
       labels:
         traefik.enable: "true"
@@ -12,7 +12,7 @@ services:
         traefik.http.routers.application.middlewares: application-retry
         traefik.http.middlewares.application-retry.retry.attempts: "3"
         traefik.http.services.application.loadbalancer.server.port: "2368"
-        org.personalcontainers.content: "0970c7b45787a30ca470dd21a09137080a2e541dd267b9429275109271d7f149"
+        org.personalcontainers.content: "188eebd514bb93a3bff26c6220938a29c7b23f54ae08c4abf88aff656b240257"
       restart_policy:
         delay: "0s"
       update_config:
@@ -29,5 +29,5 @@ services:
       labels:
         org.personalcontainers.content: "87e417793bf43fa475fc4dee92accd42a22f8b6e4ab690e3fdd62b92a6ad910a"
 networks:
-  proxy_traefik:
+  proxy_isolated:
     external: true

@@ -49,14 +49,20 @@ public final class DockerSocketProxy implements RequestHandler {
           .put("Os", "linux");
 
   private final RoutingSnapshotCache snapshots;
-  private final TraefikPollTracker passes; private final TraefikLabelRewriter labels;
+  private final TraefikPollTracker passes;
+  private final TraefikLabelRewriter labels;
 
   /**
    * Creates a proxy.
    *
    * @param drainTimeout how long shutdown waits for a running provider pass, in real time
    */
-  DockerSocketProxy(RoutingSource source, MonotonicClock clock, Duration drainTimeout, Supplier<String> loginUrl) { this.labels = new TraefikLabelRewriter(loginUrl);
+  DockerSocketProxy(
+      RoutingSource source,
+      MonotonicClock clock,
+      Duration drainTimeout,
+      Supplier<String> loginUrl) {
+    this.labels = new TraefikLabelRewriter(loginUrl);
     this.snapshots = new RoutingSnapshotCache(source, clock);
     this.passes = new TraefikPollTracker(clock, drainTimeout);
   }
@@ -73,8 +79,10 @@ public final class DockerSocketProxy implements RequestHandler {
       Path docker,
       Lock largeResponseLock,
       Supplier<ClusterTls> tls,
-      Supplier<RevokedKeys> revokedKeys, Supplier<String> loginUrl) {
-    return forDaemon(docker, largeResponseLock, tls, revokedKeys, loginUrl, DockerQuerySession.TIMEOUT);
+      Supplier<RevokedKeys> revokedKeys,
+      Supplier<String> loginUrl) {
+    return forDaemon(
+        docker, largeResponseLock, tls, revokedKeys, loginUrl, DockerQuerySession.TIMEOUT);
   }
 
   /**
@@ -86,7 +94,8 @@ public final class DockerSocketProxy implements RequestHandler {
       Path docker,
       Lock largeResponseLock,
       Supplier<ClusterTls> tls,
-      Supplier<RevokedKeys> revokedKeys, Supplier<String> loginUrl,
+      Supplier<RevokedKeys> revokedKeys,
+      Supplier<String> loginUrl,
       Duration timeout) {
     MonotonicClock clock = MonotonicClock.system();
     RoutingSource local = new DockerRoutingSource(docker, clock, largeResponseLock, timeout);
@@ -96,7 +105,8 @@ public final class DockerSocketProxy implements RequestHandler {
             RemoteRoutingSource.tls(tls),
             revokedKeys,
             clock);
-    return new DockerSocketProxy(local.or(remote), clock, TraefikPollTracker.DRAIN_TIMEOUT, loginUrl);
+    return new DockerSocketProxy(
+        local.or(remote), clock, TraefikPollTracker.DRAIN_TIMEOUT, loginUrl);
   }
 
   @Override
@@ -141,7 +151,8 @@ public final class DockerSocketProxy implements RequestHandler {
     checkNoFilters(request);
     Fact<RoutingSnapshot> snapshot = snapshots.forNewPass();
     return passes.tryStart()
-        ? list(snapshot, it -> it.services().stream().map(labels::rewrite).toList(), service -> true)
+        ? list(
+            snapshot, it -> it.services().stream().map(labels::rewrite).toList(), service -> true)
         : ServerResponse.error(ErrorCode.UNAVAILABLE, "the agent on this node is shutting down");
   }
 

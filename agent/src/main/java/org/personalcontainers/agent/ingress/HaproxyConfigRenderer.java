@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.ingress;
 
-import org.personalcontainers.core.compose.IngressNetworks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -13,9 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.compose.HaproxyRoute;
 import org.personalcontainers.core.compose.HaproxyRouteParser;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.spec.InvalidValueException;
 
 /**
@@ -77,7 +76,14 @@ final class HaproxyConfigRenderer {
   private static List<Backend> backends(RoutingSnapshot snapshot) {
     List<Backend> backends = new ArrayList<>();
     for (ObjectNode service : snapshot.services()) {
-      SortedMap<String, String> servers = servers(snapshot, RoutingSnapshot.text(service, "ID"), service.at("/Spec/Labels").path(IngressNetworks.LABEL).asText(IngressNetworks.SHARED));
+      SortedMap<String, String> servers =
+          servers(
+              snapshot,
+              RoutingSnapshot.text(service, "ID"),
+              service
+                  .at("/Spec/Labels")
+                  .path(IngressNetworks.LABEL)
+                  .asText(IngressNetworks.SHARED));
       String name = RoutingSnapshot.text(service.path("Spec"), "Name");
       if (!servers.isEmpty()) {
         routes(service)
@@ -106,7 +112,8 @@ final class HaproxyConfigRenderer {
     }
   }
 
-  private static SortedMap<String, String> servers(RoutingSnapshot snapshot, String service, String networkName) {
+  private static SortedMap<String, String> servers(
+      RoutingSnapshot snapshot, String service, String networkName) {
     Set<String> networks =
         snapshot.networks().stream()
             .filter(network -> RoutingSnapshot.text(network, "Name").equals(networkName))

@@ -1,26 +1,32 @@
 package org.personalcontainers.agent.login;
 
-import java.time.Duration;
-import org.personalcontainers.transport.http.BoundedHttpServer;
-import java.util.function.Supplier;
-import java.nio.file.Path;
-import org.personalcontainers.transport.http.ServerLimits;
-import java.util.Optional;
-import org.personalcontainers.agent.jobs.MonotonicClock;
-import java.net.InetAddress;
-import java.util.function.Consumer;
-import org.personalcontainers.agent.network.DockerBridge;
-import java.net.InetSocketAddress;
-import org.personalcontainers.core.login.LoginRoute;
-import java.nio.file.Files;
-import org.personalcontainers.transport.identity.ClusterTls;
 import java.io.IOException;
-/** Listens for Traefik on Docker's bridge, from the first route with the login until the next boot. Thread-safe. */
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.personalcontainers.agent.jobs.MonotonicClock;
+import org.personalcontainers.agent.network.DockerBridge;
+import org.personalcontainers.core.login.LoginRoute;
+import org.personalcontainers.transport.http.BoundedHttpServer;
+import org.personalcontainers.transport.http.ServerLimits;
+import org.personalcontainers.transport.identity.ClusterTls;
+
+/**
+ * Listens for Traefik on Docker's bridge, from the first route with the login until the next boot.
+ * Thread-safe.
+ */
 public final class ForwardAuthServer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Traefik opens a connection for each concurrent request, and closes idle ones after 90 s. */
-  private static final ServerLimits LIMITS = new ServerLimits(256, 256, 16 * 1024, 0, 0, 0, TIMEOUT, Duration.ofMinutes(2), TIMEOUT, TIMEOUT);
+  private static final ServerLimits LIMITS =
+      new ServerLimits(
+          256, 256, 16 * 1024, 0, 0, 0, TIMEOUT, Duration.ofMinutes(2), TIMEOUT, TIMEOUT);
 
   private final Path directory;
   private final DockerBridge bridge;
@@ -34,30 +40,42 @@ public final class ForwardAuthServer implements AutoCloseable {
    *
    * @param directory the ingress directory
    */
-  public ForwardAuthServer(Path directory, DockerBridge bridge, Supplier<ClusterTls> tls, Consumer<String> log) {
+  public ForwardAuthServer(
+      Path directory, DockerBridge bridge, Supplier<ClusterTls> tls, Consumer<String> log) {
     this.directory = directory;
     this.bridge = bridge;
     this.tls = tls;
     this.log = log;
   }
 
-  /** Listens again after a restart of the agent. Traefik keeps its routes while the swarm cannot list them. */
+  /**
+   * Listens again after a restart of the agent. Traefik keeps its routes while the swarm cannot
+   * list them.
+   */
   public void resume() {
     if (Files.exists(marker())) {
       url();
     }
   }
 
-  /** Starts to listen, and returns the URL for Traefik. After an error, it returns one that refuses all requests. */
+  /**
+   * Starts to listen, and returns the URL for Traefik. After an error, it returns one that refuses
+   * all requests.
+   */
   public synchronized String url() {
     try {
       if (server.isEmpty()) {
         server = Optional.of(listen());
       }
-      return "http://" + server.get().address().getAddress().getHostAddress() + ":" + LoginRoute.PORT + "/";
+      return "http://"
+          + server.get().address().getAddress().getHostAddress()
+          + ":"
+          + LoginRoute.PORT
+          + "/";
     } catch (IOException e) {
       if (!hasLoggedError) {
-        log.accept("cannot serve the login of apps on port " + LoginRoute.PORT + ": " + e.getMessage());
+        log.accept(
+            "cannot serve the login of apps on port " + LoginRoute.PORT + ": " + e.getMessage());
       }
       hasLoggedError = true;
       return LoginRoute.PLACEHOLDER;
@@ -68,8 +86,11 @@ public final class ForwardAuthServer implements AutoCloseable {
     String address = bridge.address().orElseThrow(() -> new IOException("Docker has no bridge"));
     Files.writeString(marker(), "");
     LoginManagers managers = new LoginManagers.OverTls(directory, tls);
-    return BoundedHttpServer.plain(new InetSocketAddress(InetAddress.ofLiteral(address), LoginRoute.PORT), LIMITS,
-        new ForwardAuthHandler(new SessionCache(managers, MonotonicClock.system(), Duration.ofSeconds(1)), managers));
+    return BoundedHttpServer.plain(
+        new InetSocketAddress(InetAddress.ofLiteral(address), LoginRoute.PORT),
+        LIMITS,
+        new ForwardAuthHandler(
+            new SessionCache(managers, MonotonicClock.system(), Duration.ofSeconds(1)), managers));
   }
 
   private Path marker() {

@@ -1,15 +1,18 @@
 package org.personalcontainers.agent.login;
 
-import java.util.regex.Pattern;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.transport.http.ServerRequest;
+
 /** A client's request to an app, as Traefik describes it. */
 record ForwardedRequest(LoginRoute route, String authority, String uri, ServerRequest check) {
-  /** The start of the names of the login's cookies, and of the web UI's. No other host can set them. */
+  /**
+   * The start of the names of the login's cookies, and of the web UI's. No other host can set them.
+   */
   static final String COOKIE_PREFIX = "__Host-pcctl-";
 
   private static final Pattern AUTHORITY = Pattern.compile("[a-z0-9_.-]+(:[0-9]{1,5})?");
@@ -38,16 +41,21 @@ record ForwardedRequest(LoginRoute route, String authority, String uri, ServerRe
 
   /** Returns whether a browser loads a page, and so can show the login form. */
   boolean isPage() {
-    return check.header("X-Forwarded-Method").equals(Optional.of("GET")) && check.header("Accept").orElse("").contains("text/html");
+    return check.header("X-Forwarded-Method").equals(Optional.of("GET"))
+        && check.header("Accept").orElse("").contains("text/html");
   }
 
   /** SameSite does not stop the forms and scripts of an app on a sibling domain. */
   boolean isFromOtherOrigin() {
-    return !check.header("Origin").orElse(origin()).equals(origin()) && !check.header("Sec-Fetch-Site").equals(Optional.of("same-origin"));
+    return !check.header("Origin").orElse(origin()).equals(origin())
+        && !check.header("Sec-Fetch-Site").equals(Optional.of("same-origin"));
   }
 
   Optional<String> cookie(String name) {
-    return cookies().filter(it -> it.startsWith(name + "=")).map(it -> it.substring(name.length() + 1)).findFirst();
+    return cookies()
+        .filter(it -> it.startsWith(name + "="))
+        .map(it -> it.substring(name.length() + 1))
+        .findFirst();
   }
 
   /** Returns the Cookie header without the cluster's cookies. */

@@ -1,25 +1,25 @@
 package org.personalcontainers.agent.login;
 
-import java.util.TreeMap;
-import org.personalcontainers.transport.disk.DurableFile;
-import java.util.function.Supplier;
-import java.util.SortedMap;
-import org.personalcontainers.core.json.JsonCodec;
-import java.util.List;
-import org.personalcontainers.transport.identity.ClusterTls;
-import org.personalcontainers.core.cert.UiRoute;
-import java.nio.file.Path;
-import org.personalcontainers.core.spec.IpAddress;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import org.personalcontainers.transport.http.ExpectedPeer;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.api.ApiCall;
-import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import org.personalcontainers.transport.http.BoundedHttpClient;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.cert.UiRoute;
+import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.transport.http.BoundedHttpClient;
+import org.personalcontainers.transport.http.ExpectedPeer;
 import org.personalcontainers.transport.identity.CertificateRole;
+import org.personalcontainers.transport.identity.ClusterTls;
+
 /** The managers, as the login uses them. The methods block for a few seconds at most. */
 interface LoginManagers {
   List<NodeName> names() throws IOException;
@@ -38,15 +38,22 @@ interface LoginManagers {
     /** Keeps no connection open, because a manager accepts fewer than a large cluster has nodes. */
     @Override
     public <R> R send(NodeName manager, ApiCall<?, R> call) throws IOException {
-      IpAddress address = Optional.ofNullable(addresses().get(manager)).orElseThrow(() -> new IOException(manager + " is not a manager"));
-      var server = new InetSocketAddress(InetAddress.ofLiteral(address.value()), UiRoute.MANAGER_PORT);
-      try (var client = BoundedHttpClient.tls(server, tls, new ExpectedPeer.Member(CertificateRole.MANAGER, manager.value()))) {
+      IpAddress address =
+          Optional.ofNullable(addresses().get(manager))
+              .orElseThrow(() -> new IOException(manager + " is not a manager"));
+      var server =
+          new InetSocketAddress(InetAddress.ofLiteral(address.value()), UiRoute.MANAGER_PORT);
+      try (var client =
+          BoundedHttpClient.tls(
+              server, tls, new ExpectedPeer.Member(CertificateRole.MANAGER, manager.value()))) {
         return client.send(call, TIMEOUT);
       }
     }
 
     private SortedMap<NodeName, IpAddress> addresses() throws IOException {
-      return new DurableFile(ingressDirectory.resolve("ui.json")).read().map(json -> JsonCodec.of(UiRoute.class).read(json).managers()).orElseGet(TreeMap::new);
+      return JsonCodec.of(UiRoute.class)
+          .read(Files.readAllBytes(ingressDirectory.resolve("ui.json")))
+          .managers();
     }
   }
 }

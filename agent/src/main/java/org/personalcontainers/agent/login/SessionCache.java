@@ -1,19 +1,20 @@
 package org.personalcontainers.agent.login;
 
-import org.personalcontainers.transport.agent.AgentEndpoints;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.ArrayList;
-import java.util.Optional;
-import org.personalcontainers.agent.jobs.MonotonicClock;
-import org.personalcontainers.core.spec.NodeName;
-import java.util.concurrent.Executor;
-import org.personalcontainers.core.login.LoginSessions;
-import java.util.concurrent.TimeUnit;
-import java.util.List;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.personalcontainers.agent.jobs.MonotonicClock;
+import org.personalcontainers.core.login.LoginSessions;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.transport.agent.AgentEndpoints;
+
 /**
  * A recent copy of the managers' sessions. It is loaded only while there are requests, and at most
  * once in an interval, however many there are. Thread-safe.
@@ -44,7 +45,9 @@ final class SessionCache {
   SessionCache(LoginManagers managers, MonotonicClock clock, Duration interval) {
     this.managers = managers;
     this.clock = clock;
-    this.afterInterval = CompletableFuture.delayedExecutor(interval.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+    this.afterInterval =
+        CompletableFuture.delayedExecutor(
+            interval.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread);
   }
 
   /** Blocks only after an idle period. Throws if no manager has responded recently. */
@@ -71,7 +74,9 @@ final class SessionCache {
   }
 
   private LoginSessions require() throws IOException {
-    return newerThan(MAX_AGE).orElseThrow(() -> new IOException("no manager has responded")).sessions();
+    return newerThan(MAX_AGE)
+        .orElseThrow(() -> new IOException("no manager has responded"))
+        .sessions();
   }
 
   private Optional<Copy> newerThan(Duration age) {
@@ -91,7 +96,9 @@ final class SessionCache {
     return lastLoad;
   }
 
-  /** Takes the first manager that has a leader. Without quorum, takes the one that knows the most. */
+  /**
+   * Takes the first manager that has a leader. Without quorum, takes the one that knows the most.
+   */
   private void load() {
     synchronized (this) {
       isQueued = false;
@@ -105,13 +112,17 @@ final class SessionCache {
       }
       response.ifPresent(responses::add);
     }
-    responses.stream().max(Comparator.comparingLong(it -> it.sessions().revision())).ifPresent(best -> copy = Optional.of(best));
+    responses.stream()
+        .max(Comparator.comparingLong(it -> it.sessions().revision()))
+        .ifPresent(best -> copy = Optional.of(best));
   }
 
   private List<NodeName> lastUsedFirst() {
     Optional<NodeName> last = copy.map(Copy::manager);
     try {
-      return managers.names().stream().sorted(Comparator.comparing(name -> !last.equals(Optional.of(name)))).toList();
+      return managers.names().stream()
+          .sorted(Comparator.comparing(name -> !last.equals(Optional.of(name))))
+          .toList();
     } catch (IOException unknown) {
       return List.of();
     }
@@ -120,7 +131,8 @@ final class SessionCache {
   private Optional<Copy> request(NodeName manager) {
     Duration now = clock.now();
     try {
-      return Optional.of(new Copy(managers.send(manager, AgentEndpoints.GET_LOGIN_SESSIONS.call()), manager, now));
+      return Optional.of(
+          new Copy(managers.send(manager, AgentEndpoints.GET_LOGIN_SESSIONS.call()), manager, now));
     } catch (IOException unreachable) {
       return Optional.empty();
     }

@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.ingress;
 
-import org.personalcontainers.core.login.LoginRoute;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RevokedKeys;
 import org.personalcontainers.transport.identity.TlsIdentity;
@@ -124,7 +124,8 @@ class DockerSocketProxyLeakTest {
                 directory.resolve("docker.sock"),
                 new ReentrantLock(),
                 DockerSocketProxyLeakTest::selfSignedTls,
-                () -> RevokedKeys.NONE, () -> LoginRoute.PLACEHOLDER,
+                () -> RevokedKeys.NONE,
+                () -> LoginRoute.PLACEHOLDER,
                 FakeSwarmApi.TIMEOUT));
     socket = socketDirectory.resolve(DockerProxyListener.SOCKET_NAME);
   }

@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.ingress;
 
-import org.personalcontainers.core.login.LoginRoute;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestTarget;
@@ -72,7 +72,8 @@ class DockerSocketProxyTest {
   }
 
   private DockerSocketProxy createProxy() {
-    return new DockerSocketProxy(docker.source(this::now), this::now, FakeSwarmApi.TIMEOUT, () -> LoginRoute.PLACEHOLDER);
+    return new DockerSocketProxy(
+        docker.source(this::now), this::now, FakeSwarmApi.TIMEOUT, () -> LoginRoute.PLACEHOLDER);
   }
 
   private Duration now() {

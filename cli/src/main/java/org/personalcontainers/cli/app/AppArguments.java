@@ -1,7 +1,5 @@
 package org.personalcontainers.cli.app;
 
-import org.personalcontainers.core.compose.AccessChange;
-import org.personalcontainers.cli.stack.AccessOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -10,12 +8,14 @@ import java.util.function.Supplier;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
+import org.personalcontainers.cli.stack.AccessOptions;
 import org.personalcontainers.cli.stack.EnvFileLoader;
 import org.personalcontainers.cli.stack.StackChangeFlow;
 import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
+import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -54,18 +54,25 @@ record AppArguments(Invocation cli) {
         value(AppOptions.AUTO_UPDATE),
         value(AppOptions.AUTO_UPDATE_INTERVAL),
         list(values(AppOptions.PUBLISH), AppOptions.PUBLISH_RM),
-        list(values(AppOptions.SECRET), AppOptions.SECRET_RM), Optional.of(AccessOptions.read(cli, clusterLogin())));
+        list(values(AppOptions.SECRET), AppOptions.SECRET_RM),
+        Optional.of(AccessOptions.read(cli, clusterLogin())));
   }
 
   private Optional<Boolean> clusterLogin() {
-  if (values(AppOptions.AUTH).contains(AccessChange.CLUSTER)) {
-    return Optional.of(true);
+    if (values(AppOptions.AUTH).contains(AccessChange.CLUSTER)) {
+      return Optional.of(true);
+    }
+    return Optional.of(false)
+        .filter(_ -> isSet(AppOptions.OPEN) || values(AppOptions.AUTH).contains(AccessChange.NONE));
   }
-  return Optional.of(false).filter(_ -> isSet(AppOptions.OPEN) || values(AppOptions.AUTH).contains(AccessChange.NONE));
-}
 
-/** Prints the compose file that the manager would generate. */
+  /** Prints the compose file that the manager would generate. */
   ExitCode show(Supplier<AppSpec> app) {
+    if (!AccessOptions.read(cli, clusterLogin().filter(on -> on)).toValues().byName().isEmpty()) {
+      throw CliException.invalidInput(
+              "--show cannot print the cluster's login or --network, because they are not part of the file")
+          .withHint("omit them here, and pass them to pcctl stack deploy");
+    }
     cli.out().print(AppComposeFile.render(valid(app)));
     return ExitCode.SUCCESS;
   }

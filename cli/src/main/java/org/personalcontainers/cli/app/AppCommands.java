@@ -82,7 +82,8 @@ public final class AppCommands {
             "pcctl app deploy nginx --internal --domain wiki.example.org",
             "pcctl app deploy nginx --domain shop.example.org --name shop",
             "pcctl app deploy nginx --domain blog.example.org -e TZ=UTC --memory 128M",
-            "pcctl app deploy nginx --domain blog.example.org --auth me", "pcctl app deploy nginx --domain blog.example.org --auth cluster",
+            "pcctl app deploy nginx --domain blog.example.org --auth me",
+            "pcctl app deploy nginx --domain blog.example.org --auth cluster",
             "pcctl app deploy nginx --domain blog.example.org --show")
         .with(AppOptions::addDeployOptions)
         .add(CliOptions.noBackup())

@@ -1,8 +1,8 @@
 package org.personalcontainers.cli.app;
 
-import org.personalcontainers.cli.stack.AccessOptions;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.stack.AccessOptions;
 
 /**
  * The options of {@code pcctl app deploy} and {@code pcctl app update}. They are separate from
@@ -93,7 +93,8 @@ final class AppOptions {
             AUTO_UPDATE)
         .option("TIME", "Time between update checks (default: 15m)", AUTO_UPDATE_INTERVAL)
         .flag("Remove authentication that was set with --auth", OPEN)
-        .with(AccessOptions::addTo).flag("Do not send the HSTS header", NO_HSTS)
+        .with(AccessOptions::addTo)
+        .flag("Do not send the HSTS header", NO_HSTS)
         .flag("Print the generated compose file without deploying it", SHOW);
   }
 }

@@ -1,6 +1,5 @@
 package org.personalcontainers.cli.app;
 
-import org.personalcontainers.core.compose.AccessChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -12,6 +11,7 @@ import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.stack.BcryptPasswords;
+import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 
 /**
@@ -29,7 +29,10 @@ record BasicAuthResolver(Invocation cli) {
     List<String> values = List.of(cli.option(AppOptions.AUTH, NONE));
 
     try {
-      return values.stream().filter(value -> !value.equals(AccessChange.CLUSTER) && !value.equals(AccessChange.NONE)).flatMap(value -> logins(value, existing)).toList();
+      return values.stream()
+          .filter(value -> !value.equals(AccessChange.CLUSTER) && !value.equals(AccessChange.NONE))
+          .flatMap(value -> logins(value, existing))
+          .toList();
     } catch (IllegalArgumentException invalid) {
       throw CliException.invalidInput(AppOptions.AUTH + ": " + invalid.getMessage());
     }

@@ -23,6 +23,7 @@ import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.yaml.ComposeProject;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 
@@ -66,16 +67,6 @@ public record ComposeInput(
       String label, byte[] bytes, Optional<Path> directory, Optional<String> defaultName) {
     this(label, bytes, directory, defaultName, path -> StackCatalogue.file(label, path));
   }
-
-  /** The conventional file names, in order of preference. */
-  private static final List<String> DEFAULT_FILE_NAMES =
-      List.of(
-          "compose.yml",
-          "compose.yaml",
-          "docker-compose.yml",
-          "docker-compose.yaml",
-          "stack.yml",
-          "stack.yaml");
 
   /** Also the limit for a referenced file. Docker accepts no larger config. */
   static final int MAX_BYTES = 1024 * 1024;
@@ -145,7 +136,7 @@ public record ComposeInput(
    * project's checkout has a directory named core.
    */
   private static ComposeInput fromDirectory(String source, Path directory) throws IOException {
-    for (String fileName : DEFAULT_FILE_NAMES) {
+    for (String fileName : ComposeProject.FILE_NAMES) {
       if (Files.exists(directory.resolve(fileName))) {
         return of(directory.resolve(fileName).toString(), directory.resolve(fileName));
       }
@@ -158,7 +149,7 @@ public record ComposeInput(
         "no compose file in "
             + source
             + ": looked for "
-            + String.join(", ", DEFAULT_FILE_NAMES)
+            + String.join(", ", ComposeProject.FILE_NAMES)
             + "\nSpecify the path of the file.");
   }
 
@@ -179,7 +170,7 @@ public record ComposeInput(
   private static Optional<String> defaultNameOf(Path path) {
     String file = String.valueOf(path.getFileName());
     Optional<Path> parent = Optional.ofNullable(path.getParent()).map(Path::getFileName);
-    return DEFAULT_FILE_NAMES.contains(file)
+    return ComposeProject.FILE_NAMES.contains(file)
         ? parent.map(Path::toString)
         : Optional.of(file.replaceFirst("\\.ya?ml$", ""));
   }

@@ -1,6 +1,5 @@
 package org.personalcontainers.cli.stack;
 
-import org.personalcontainers.core.compose.AccessChange;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
+import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -32,7 +32,13 @@ public final class ComposeVariables {
     List<VariableValues> layers = new ArrayList<>();
     layers.add(profiles(String.join(",", cli.option(VariableOptions.PROFILE, NONE))));
     layers.add(domains(cli.option(VariableOptions.DOMAIN, NONE)));
-    layers.add(AccessOptions.read(cli, AccessOptions.choice(cli, VariableOptions.AUTH, AccessChange.CLUSTER, AccessChange.NONE)).toValues());layers.add(storage(cli.option(VariableOptions.STORAGE, NONE)));
+    layers.add(
+        AccessOptions.read(
+                cli,
+                AccessOptions.choice(
+                    cli, VariableOptions.AUTH, AccessChange.CLUSTER, AccessChange.NONE))
+            .toValues());
+    layers.add(storage(cli.option(VariableOptions.STORAGE, NONE)));
     layers.add(parseAssignments(cli.option(VariableOptions.SET, NONE)));
     layers.add(
         profiles(cli.console().environment().variable(VariableName.PROFILES.value()).orElse("")));

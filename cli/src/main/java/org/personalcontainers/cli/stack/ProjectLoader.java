@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.compose.LocalFilePath;
@@ -87,9 +86,7 @@ public final class ProjectLoader {
   }
 
   private static Optional<LocalFilePath> override(Path directory, ComposeInput file) {
-    String base = fileName(file).replaceFirst("\\.ya?ml$", "");
-    return Stream.of(base, "compose", "docker-compose")
-        .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"))
+    return ComposeProject.overrideNames(fileName(file))
         .filter(name -> Files.exists(directory.resolve(name)))
         .findFirst()
         .map(LocalFilePath::of);

@@ -11,7 +11,8 @@ public final class VariableOptions {
   static final String SET = "--set";
   static final String PROFILE = "--profile";
   static final String DOMAIN = "--domain";
-  static final String AUTH = "--auth"; static final String STORAGE = "--storage";
+  static final String AUTH = "--auth";
+  static final String STORAGE = "--storage";
 
   private VariableOptions() {}
 
@@ -25,7 +26,12 @@ public final class VariableOptions {
             "SOURCE[=KIND]",
             "Put a mount on block, shared or local storage, or leave it external; kept for later deployments",
             STORAGE)
-        .option("cluster|none", "Put the cluster's login in front of the routes; kept for later deployments", AUTH).with(AccessOptions::addTo).repeatable("NAME=VALUE", "Set a variable; overrides env files", SET)
+        .option(
+            "cluster|none",
+            "Put the cluster's login in front of the routes; kept for later deployments",
+            AUTH)
+        .with(AccessOptions::addTo)
+        .repeatable("NAME=VALUE", "Set a variable; overrides env files", SET)
         .repeatable("FILE", "Read variables from a file; overrides .env", FILE)
         .repeatable(
             "NAME", "Enable the services of a profile (default: COMPOSE_PROFILES)", PROFILE);

@@ -1,13 +1,12 @@
 package org.personalcontainers.cli.user;
 
-import java.util.ArrayList;
-import org.personalcontainers.core.spec.StackName;
-import java.util.stream.Stream;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
@@ -26,12 +25,15 @@ import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.spec.StackName;
 
 /** The {@code pcctl user} command group. */
 public final class UserCommands {
   private static final String STDIN = "--password-stdin";
   private static final String CODE = "--code";
-  private static final String OFF = "--off"; private static final String APP = "--app"; private static final String APP_RM = "--app-rm";
+  private static final String OFF = "--off";
+  private static final String APP = "--app";
+  private static final String APP_RM = "--app-rm";
 
   private UserCommands() {}
 
@@ -60,7 +62,8 @@ public final class UserCommands {
             """)
         .examples(
             "pcctl user add anna --role admin",
-            "pcctl user add ci --role deployer", "pcctl user add ben --role guest",
+            "pcctl user add ci --role deployer",
+            "pcctl user add ben --role guest",
             "pcctl user add prometheus --metrics")
         .add(UserOptions.roleOption("Role: guest, viewer, deployer or admin"))
         .add(UserOptions.metricsOption(), CliOptions.dryRun())
@@ -74,15 +77,23 @@ public final class UserCommands {
         purpose == Enrollment.Purpose.METRICS
             ? UserOptions.role(cli).orElse(UserRole.VIEWER)
             : UserOptions.requiredRole(cli);
-UserName name = UserOptions.name(cli);
-var call = ApiEndpoints.ADD_USER.with(ApiParameters.USER, name).withBody(new UserList.AddRequest(role, purpose));
-if (role != UserRole.GUEST) {
-  return requestCode(call, cli);
-}
-cli.sendOrPreview(call);
-return cli.printMessage("user", name.value(), cli.isDryRun() ? "Guest " + name + " would be added."
-  : "Guest %s added.\nTo set a password, run: pcctl user passwd %1$s\nTo allow an app, run: pcctl user update %1$s --app STACK".formatted(name));
-}
+    UserName name = UserOptions.name(cli);
+    var call =
+        ApiEndpoints.ADD_USER
+            .with(ApiParameters.USER, name)
+            .withBody(new UserList.AddRequest(role, purpose));
+    if (role != UserRole.GUEST) {
+      return requestCode(call, cli);
+    }
+    cli.sendOrPreview(call);
+    return cli.printMessage(
+        "user",
+        name.value(),
+        cli.isDryRun()
+            ? "Guest " + name + " would be added."
+            : "Guest %s added.\nTo set a password, run: pcctl user passwd %1$s\nTo allow an app, run: pcctl user update %1$s --app STACK"
+                .formatted(name));
+  }
 
   private static CliCommand listCommand() {
     return CliCommand.api("pcctl user ls [--output FORMAT]")
@@ -100,7 +111,8 @@ return cli.printMessage("user", name.value(), cli.isDryRun() ? "Guest " + name +
           user.role().map(UserRole::label).orElse("unreadable; remove the user"),
           String.valueOf(user.certificates()),
           String.valueOf(user.tokens()),
-          (user.hasPassword() ? "yes" : "no") + (user.hasTotp() ? ", with TOTP" : ""), apps(user));
+          (user.hasPassword() ? "yes" : "no") + (user.hasTotp() ? ", with TOTP" : ""),
+          apps(user));
     }
     return cli.print(response, rows.build());
   }
@@ -146,47 +158,70 @@ return cli.printMessage("user", name.value(), cli.isDryRun() ? "Guest " + name +
     return cli.print(created, new TextTable(rows));
   }
 
-private static String apps(UserList.User user) {
-  if (user.role().equals(Optional.of(UserRole.ADMIN))) {
-    return "all";
+  private static String apps(UserList.User user) {
+    if (user.role().equals(Optional.of(UserRole.ADMIN))) {
+      return "all";
+    }
+    return user.apps().isEmpty()
+        ? "none"
+        : user.apps().stream().map(StackName::value).collect(Collectors.joining(", "));
   }
-  return user.apps().isEmpty() ? "none" : user.apps().stream().map(StackName::value).collect(Collectors.joining(", "));
-}
 
-private static CliCommand updateCommand() {
-  return CliCommand.api("pcctl user update NAME [--role ROLE] [--app STACK] [OPTIONS]")
-    .description("""
+  private static CliCommand updateCommand() {
+    return CliCommand.api("pcctl user update NAME [--role ROLE] [--app STACK] [OPTIONS]")
+        .description(
+            """
             The new role applies immediately, and also limits the user's tokens.
             Behind the cluster's login, an admin can open all apps, and a deployer also their own.
             """)
-    .examples("pcctl user update anna --role deployer", "pcctl user update ben --app photos --app-rm wiki")
-    .add(UserOptions.roleOption("New role: guest, viewer, deployer or admin"))
-    .repeatable("STACK", "Let the user open an app that is deployed with --auth cluster", APP)
-    .repeatable("STACK", "Remove that permission", APP_RM)
-    .add(CliOptions.dryRun()).argument("NAME", "User name").runs(UserCommands::update);
-}
+        .examples(
+            "pcctl user update anna --role deployer",
+            "pcctl user update ben --app photos --app-rm wiki")
+        .add(UserOptions.roleOption("New role: guest, viewer, deployer or admin"))
+        .repeatable("STACK", "Let the user open an app that is deployed with --auth cluster", APP)
+        .repeatable("STACK", "Remove that permission", APP_RM)
+        .add(CliOptions.dryRun())
+        .argument("NAME", "User name")
+        .runs(UserCommands::update);
+  }
 
-private static ExitCode update(Invocation cli) {
-  UserName name = UserOptions.name(cli);
-  Optional<UserRole> role = UserOptions.role(cli);
-  List<String> results = new ArrayList<>();
-  if (cli.isSet(APP) || cli.isSet(APP_RM)) {
-    var change = new UserList.AppsChange(stacks(cli, APP), stacks(cli, APP_RM));
-    results.add("these apps: " + apps(cli.sendOrPreview(ApiEndpoints.CHANGE_USER_APPS.call(change).with(ApiParameters.USER, name))));
+  private static ExitCode update(Invocation cli) {
+    UserName name = UserOptions.name(cli);
+    Optional<UserRole> role = UserOptions.role(cli);
+    List<String> results = new ArrayList<>();
+    if (cli.isSet(APP) || cli.isSet(APP_RM)) {
+      var change = new UserList.AppsChange(stacks(cli, APP), stacks(cli, APP_RM));
+      results.add(
+          "these apps: "
+              + apps(
+                  cli.sendOrPreview(
+                      ApiEndpoints.CHANGE_USER_APPS.call(change).with(ApiParameters.USER, name))));
+    }
+    if (role.isPresent()) {
+      cli.sendOrPreview(
+          ApiEndpoints.SET_USER_ROLE
+              .call(new UserList.RoleChange(role.get()))
+              .with(ApiParameters.USER, name));
+      results.addFirst("the " + role.get().label() + " role");
+    }
+    if (results.isEmpty()) {
+      throw CliException.invalidInput("--role, --app or --app-rm is required");
+    }
+    return cli.printMessage(
+        "user",
+        name.value(),
+        "User "
+            + name
+            + (cli.isDryRun() ? " would have " : " now has ")
+            + String.join(" and ", results)
+            + ".");
   }
-  if (role.isPresent()) {
-    cli.sendOrPreview(ApiEndpoints.SET_USER_ROLE.call(new UserList.RoleChange(role.get())).with(ApiParameters.USER, name));
-    results.addFirst("the " + role.get().label() + " role");
-  }
-  if (results.isEmpty()) {
-    throw CliException.invalidInput("--role, --app or --app-rm is required");
-  }
-  return cli.printMessage("user", name.value(), "User " + name + (cli.isDryRun() ? " would have " : " now has ") + String.join(" and ", results) + ".");
-}
 
-private static List<StackName> stacks(Invocation cli, String option) {
-  return Stream.of(cli.option(option, new String[0])).map(text -> CliOptions.parse(text, StackName::new)).toList();
-}
+  private static List<StackName> stacks(Invocation cli, String option) {
+    return Stream.of(cli.option(option, new String[0]))
+        .map(text -> CliOptions.parse(text, StackName::new))
+        .toList();
+  }
 
   private static CliCommand passwdCommand() {
     return CliCommand.api("pcctl user passwd [NAME] [OPTIONS]")

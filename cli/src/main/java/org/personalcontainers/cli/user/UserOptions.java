@@ -36,7 +36,9 @@ public final class UserOptions {
   static UserRole requiredRole(Invocation cli) {
     return role(cli)
         .orElseThrow(
-            () -> CliException.invalidInput(ROLE + " is required: use guest, viewer, deployer or admin"));
+            () ->
+                CliException.invalidInput(
+                    ROLE + " is required: use guest, viewer, deployer or admin"));
   }
 
   private static UserRole parseRole(String text) {
@@ -65,8 +67,8 @@ public final class UserOptions {
     }
   }
 
-  /** Removes a user or token after a confirmation. */
-  static ExitCode remove(String kind, String name, ApiCall<?, ?> call, Invocation cli) {
+  /** Removes a user, a token or a source after a confirmation. */
+  public static ExitCode remove(String kind, String name, ApiCall<?, ?> call, Invocation cli) {
     String noun = kind.toLowerCase(Locale.ROOT);
     cli.send(call.dryRun());
     if (!cli.isDryRun()) {

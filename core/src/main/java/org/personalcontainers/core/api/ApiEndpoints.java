@@ -1286,15 +1286,85 @@ public final class ApiEndpoints {
           .returns(CallerIdentity.class);
 
   public static final ApiEndpoint<UserList.AppsChange, UserList.User> CHANGE_USER_APPS =
- declare("POST", "/v1/users/{user}/apps", "Change the apps behind the cluster's login that a user can open").role(ADMIN).parameters(USER, DRY_RUN).body(UserList.AppsChange.class).returns(UserList.User.class);
+      declare(
+              "POST",
+              "/v1/users/{user}/apps",
+              "Change the apps behind the cluster's login that a user can open")
+          .role(ADMIN)
+          .parameters(USER, DRY_RUN)
+          .body(UserList.AppsChange.class)
+          .returns(UserList.User.class);
 
-public static final ApiEndpoint<NoBody, AppLinks> LIST_OWN_APPS =
- declare("GET", "/v1/session/apps", "List the apps behind the cluster's login that the client can open").role(GUEST).routing(Routing.LOCAL).returns(AppLinks.class);
+  public static final ApiEndpoint<NoBody, AppLinks> LIST_OWN_APPS =
+      declare(
+              "GET",
+              "/v1/session/apps",
+              "List the apps behind the cluster's login that the client can open")
+          .role(GUEST)
+          .routing(Routing.LOCAL)
+          .returns(AppLinks.class);
 
-public static final ApiEndpoint<AppLinks.OpenRequest, AppLinks.Redirect> OPEN_APP =
- declare("POST", "/v1/session/apps/{stack}", "Get a one-time URL that logs this browser in to an app; 403 without a session").role(GUEST).routing(Routing.LOCAL).parameters(STACK).body(AppLinks.OpenRequest.class).returns(AppLinks.Redirect.class);
+  public static final ApiEndpoint<AppLinks.OpenRequest, AppLinks.Redirect> OPEN_APP =
+      declare(
+              "POST",
+              "/v1/session/apps/{stack}",
+              "Get a one-time URL that logs this browser in to an app; 403 without a session")
+          .role(GUEST)
+          .routing(Routing.LOCAL)
+          .parameters(STACK)
+          .body(AppLinks.OpenRequest.class)
+          .returns(AppLinks.Redirect.class);
 
-private ApiEndpoints() {}
+  public static final ApiEndpoint<NoBody, SourceList> LIST_SOURCES =
+      declare("GET", "/v1/sources", "List the Git repositories that the cluster follows")
+          .role(VIEWER)
+          .returns(SourceList.class);
+
+  public static final ApiEndpoint<SourceList.SetRequest, SourceList.Source> SET_SOURCE =
+      declare(
+              "PUT",
+              "/v1/sources/{source}",
+              "Follow a Git repository, or replace the settings of a source")
+          .role(ADMIN)
+          .parameters(ApiParameters.SOURCE, DRY_RUN)
+          .body(SourceList.SetRequest.class)
+          .returns(SourceList.Source.class);
+
+  public static final ApiEndpoint<SourceList.SyncRequest, SourceList.Source> SYNC_SOURCE =
+      declare("POST", "/v1/sources/{source}/sync", "Poll a source now; only an admin can force it")
+          .role(DEPLOYER)
+          .parameters(ApiParameters.SOURCE, DRY_RUN)
+          .body(SourceList.SyncRequest.class)
+          .returns(SourceList.Source.class);
+
+  public static final ApiEndpoint<NoBody, SourceList.Source> ATTACH_STACK =
+      declare(
+              "PUT",
+              "/v1/sources/{source}/stacks/{stack}",
+              "Let a source deploy over an existing stack")
+          .role(ADMIN)
+          .parameters(ApiParameters.SOURCE, STACK, DRY_RUN)
+          .returns(SourceList.Source.class);
+
+  public static final ApiEndpoint<NoBody, SourceList.Source> DETACH_STACK =
+      declare(
+              "DELETE",
+              "/v1/sources/{source}/stacks/{stack}",
+              "Stop deploying a stack from a source; the stack keeps running")
+          .role(ADMIN)
+          .parameters(ApiParameters.SOURCE, STACK, DRY_RUN)
+          .returns(SourceList.Source.class);
+
+  public static final ApiEndpoint<NoBody, NoBody> REMOVE_SOURCE =
+      declare(
+              "DELETE",
+              "/v1/sources/{source}",
+              "Stop following a repository; its stacks keep running")
+          .role(ADMIN)
+          .parameters(ApiParameters.SOURCE, DRY_RUN)
+          .returns(NoBody.class);
+
+  private ApiEndpoints() {}
 
   /** Returns all endpoints. */
   public static List<ApiEndpoint<?, ?>> all() {

@@ -13,6 +13,7 @@ import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.ShareName;
+import org.personalcontainers.core.spec.SourceName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 
@@ -43,6 +44,9 @@ public final class ApiParameters {
   public static final ApiParameter<StackName> STACK =
       new ApiParameter<>(
           "stack", StackName.class, "Stack name", "to list stacks, run: pcctl stack ls");
+  public static final ApiParameter<SourceName> SOURCE =
+      new ApiParameter<>(
+          "source", SourceName.class, "Source name", "to list sources, run: pcctl source ls");
   public static final ApiParameter<ShareName> SHARE =
       new ApiParameter<>(
           "share", ShareName.class, "Share name", "to list shares, run: pcctl share ls");

@@ -2,6 +2,7 @@ package org.personalcontainers.core.api;
 
 import java.util.List;
 import org.personalcontainers.core.spec.StackName;
+
 /** The running apps behind the cluster's login that a user can open. */
 public record AppLinks(List<App> apps) {
   public AppLinks {

@@ -29,7 +29,8 @@ public record StackDetails(
     SortedMap<ServiceName, ServiceOverride> overrides,
     List<String> urls,
     Optional<String> notes,
-    @StoredDefault("[]") List<String> ports, @StoredDefault("[]") List<String> loginHosts) {
+    @StoredDefault("[]") List<String> ports,
+    @StoredDefault("[]") List<String> loginHosts) {
   public StackDetails {
     settings = SortedCopies.copy(settings);
     overrides = SortedCopies.copy(overrides);

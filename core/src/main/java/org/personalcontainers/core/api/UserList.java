@@ -1,8 +1,8 @@
 package org.personalcontainers.core.api;
 
-import org.personalcontainers.core.spec.StackName;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StoredDefault;
 
 /** The users of the cluster, sorted by name. */
@@ -22,10 +22,11 @@ public record UserList(List<User> users) {
       int certificates,
       int tokens,
       boolean hasPassword,
-      @StoredDefault("false") boolean hasTotp, @StoredDefault("[]") List<StackName> apps) {}
+      @StoredDefault("false") boolean hasTotp,
+      @StoredDefault("[]") List<StackName> apps) {}
 
-/** Changes the apps behind the cluster's login that a user can open. */
-public record AppsChange(List<StackName> add, List<StackName> remove) {}
+  /** Changes the apps behind the cluster's login that a user can open. */
+  public record AppsChange(List<StackName> add, List<StackName> remove) {}
 
   /**
    * A new user.

@@ -5,9 +5,9 @@ import java.util.Locale;
 /** What a user is allowed to do. Each role includes the roles before it. */
 public enum UserRole {
   /** Opens the apps that an admin has chosen, and manages their own login. */
-GUEST,
+  GUEST,
 
-/** Reads everything that cannot reveal a secret. */
+  /** Reads everything that cannot reveal a secret. */
   VIEWER,
   /** Manages their own stacks, apps and secrets. */
   DEPLOYER,

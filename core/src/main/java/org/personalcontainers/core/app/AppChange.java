@@ -1,6 +1,5 @@
 package org.personalcontainers.core.app;
 
-import org.personalcontainers.core.compose.AccessChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.personalcontainers.core.app.AppSpec.PublishedPort;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.app.AppSpec.Web.EntryPoint;
+import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -65,7 +65,8 @@ public record AppChange(
     Optional<String> autoUpdate,
     Optional<String> autoUpdateInterval,
     Optional<ListChange> publish,
-    Optional<ListChange> secrets, Optional<AccessChange> access) {
+    Optional<ListChange> secrets,
+    Optional<AccessChange> access) {
   /** Removes items, then adds items. An added item replaces the one with the same key. */
   public record ListChange(List<String> add, List<String> remove) {
     public ListChange {
@@ -156,7 +157,9 @@ public record AppChange(
         cpus,
         autoUpdate,
         autoUpdateInterval,
-        publish, secrets, access);
+        publish,
+        secrets,
+        access);
   }
 
   /** Returns the values that this change sets. */

@@ -1,6 +1,5 @@
 package org.personalcontainers.core.app;
 
-import org.personalcontainers.core.compose.IngressNetworks;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.image.AutoUpdate;
@@ -159,7 +159,7 @@ public final class AppComposeFile {
     String loadBalancer = "traefik.http.services." + app.name() + ".loadbalancer";
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("traefik.enable", "true");
-    
+
     labels.put(router + ".rule", rule(web));
     labels.put(router + ".entrypoints", web.entryPoint().label());
     labels.put(router + ".tls", "true");

@@ -30,7 +30,7 @@ public record UiRoute(
   public static final String COOKIE = "__Host-pc-manager";
 
   public static final int MANAGER_PORT = 7670;
-public static final int HSTS_SECONDS = 15_552_000;
+  public static final int HSTS_SECONDS = 15_552_000;
 
   /** The limits for each client address of the public entry point. */
   public static final int MAX_OPEN_REQUESTS = 32;

@@ -1,10 +1,10 @@
 package org.personalcontainers.core.check;
 
-import org.personalcontainers.core.compose.IngressNetworks;
 import static org.personalcontainers.core.check.PlanInvariant.NOT_IN_SPEC;
 
 import java.util.Optional;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.Availability;
@@ -217,7 +217,8 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   }
 
   private void requireNetwork(Step step, NetworkName name) {
-    if (!context.spec().networks().containsKey(name) && IngressNetworks.number(name.value()).isEmpty()) {
+    if (!context.spec().networks().containsKey(name)
+        && IngressNetworks.number(name.value()).isEmpty()) {
       violations.add(NOT_IN_SPEC, step, "network " + name + " is not in cluster.yml");
     }
   }

@@ -24,7 +24,8 @@ public sealed interface DesiredStack {
    * @param blockVolumes empty if the stack has none
    * @param dependencies what each service waits for; empty if all start at once
    * @param hostAccess the devices and LAN addresses of the services; empty if there are none
-   * @param ingressNetwork its number in the pool of {@link IngressNetworks}; an ingress stack has all networks up to it
+   * @param ingressNetwork its number in the pool of {@link IngressNetworks}; an ingress stack has
+   *     all networks up to it
    */
   record Running(
       ContentHash content,
@@ -36,7 +37,8 @@ public sealed interface DesiredStack {
       Optional<List<Instant>> earlierUpdates,
       Optional<List<BlockVolumeGroup>> blockVolumes,
       Optional<SortedMap<ServiceName, List<ServiceDependency>>> dependencies,
-      Optional<SortedMap<ServiceName, HostAccess>> hostAccess, Optional<Integer> ingressNetwork)
+      Optional<SortedMap<ServiceName, HostAccess>> hostAccess,
+      Optional<Integer> ingressNetwork)
       implements DesiredStack {
     public Running {
       services = SortedCopies.copy(services);
@@ -51,7 +53,8 @@ public sealed interface DesiredStack {
           content,
           services,
           since,
-          Optional.empty(), Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -71,7 +74,8 @@ public sealed interface DesiredStack {
           earlierUpdates,
           blockVolumes,
           dependencies,
-          hostAccess, ingressNetwork);
+          hostAccess,
+          ingressNetwork);
     }
 
     public Running withLastGoodRevision(Optional<Integer> revision) {
@@ -85,7 +89,8 @@ public sealed interface DesiredStack {
           earlierUpdates,
           blockVolumes,
           dependencies,
-          hostAccess, ingressNetwork);
+          hostAccess,
+          ingressNetwork);
     }
 
     public Running withBlockVolumes(List<BlockVolumeGroup> groups) {
@@ -99,7 +104,8 @@ public sealed interface DesiredStack {
           earlierUpdates,
           Optional.of(groups),
           dependencies,
-          hostAccess, ingressNetwork);
+          hostAccess,
+          ingressNetwork);
     }
 
     public Running withDependencies(SortedMap<ServiceName, List<ServiceDependency>> all) {
@@ -113,7 +119,8 @@ public sealed interface DesiredStack {
           earlierUpdates,
           blockVolumes,
           Optional.of(all),
-          hostAccess, ingressNetwork);
+          hostAccess,
+          ingressNetwork);
     }
 
     public Running withHostAccess(SortedMap<ServiceName, HostAccess> all) {
@@ -126,11 +133,25 @@ public sealed interface DesiredStack {
           gate,
           earlierUpdates,
           blockVolumes,
-          dependencies, Optional.of(all), ingressNetwork);}
+          dependencies,
+          Optional.of(all),
+          ingressNetwork);
+    }
 
-public Running withIngressNetwork(Optional<Integer> number) {
-  return new Running(content, services, since, settings, lastGoodRevision, gate, earlierUpdates, blockVolumes, dependencies, hostAccess, number);
-}
+    public Running withIngressNetwork(Optional<Integer> number) {
+      return new Running(
+          content,
+          services,
+          since,
+          settings,
+          lastGoodRevision,
+          gate,
+          earlierUpdates,
+          blockVolumes,
+          dependencies,
+          hostAccess,
+          number);
+    }
 
     public List<ServiceDependency> dependenciesOf(ServiceName service) {
       return dependencies.map(all -> all.get(service)).orElse(List.of());
@@ -151,7 +172,8 @@ public Running withIngressNetwork(Optional<Integer> number) {
           earlierUpdates,
           blockVolumes,
           dependencies,
-          hostAccess, ingressNetwork);
+          hostAccess,
+          ingressNetwork);
     }
 
     /** Records the state of the stack before this deployment. */
@@ -166,7 +188,8 @@ public Running withIngressNetwork(Optional<Integer> number) {
           Optional.of(List.copyOf(updates)).filter(list -> !list.isEmpty()),
           blockVolumes,
           dependencies,
-          hostAccess, ingressNetwork);
+          hostAccess,
+          ingressNetwork);
     }
 
     public boolean hasPassed() {

@@ -51,7 +51,10 @@ public final class HaproxyRouteParser {
   private static final List<Option> OPTIONS =
       List.of(
           option("traefik.", "enable", ANY),
-          option("traefik.", "(swarm|docker).network", IngressNetworks.SHARED + "|" + IngressNetworks.POOL_PREFIX + "[0-9]+"),
+          option(
+              "traefik.",
+              "(swarm|docker).network",
+              IngressNetworks.SHARED + "|" + IngressNetworks.POOL_PREFIX + "[0-9]+"),
           option(ROUTERS, "rule", RULE),
           option(ROUTERS, "entrypoints", ANY),
           option(ROUTERS, "priority", "-?[0-9]{1,18}"),

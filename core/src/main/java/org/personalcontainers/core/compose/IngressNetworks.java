@@ -1,27 +1,29 @@
 package org.personalcontainers.core.compose;
 
-import java.util.Map;
-import java.util.regex.Matcher;
-import org.personalcontainers.core.spec.StackName;
 import java.util.List;
-import java.util.Optional;
-import org.personalcontainers.core.spec.Subnet;
-import java.util.stream.IntStream;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.personalcontainers.core.spec.NetworkName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.Subnet;
+
 /**
- * The networks between the ingress and the stacks. Docker cannot add a network to a running task, so
- * the ingress is attached to a numbered pool in advance, and each isolated stack gets one of them.
+ * The networks between the ingress and the stacks. Docker cannot add a network to a running task,
+ * so the ingress is attached to a numbered pool in advance, and each isolated stack gets one of
+ * them.
  */
 public final class IngressNetworks {
   /** The network that the ingress shares with every stack that names it. */
   public static final String SHARED = "proxy_traefik";
 
-  /** In a compose file, this name stands for the stack's own network from the pool. */
+  /** In a compose file, this name refers to the stack's own network from the pool. */
   public static final String ISOLATED = "proxy_isolated";
 
-  /** Tells the ingress on which network it reaches a service. */
+  /** The network on which the ingress reaches a service. */
   public static final String LABEL = "traefik.swarm.network";
 
   /** It has no underscore, so it cannot be the name of a stack's own network. */
@@ -44,7 +46,10 @@ public final class IngressNetworks {
 
   /** Returns empty for a network outside the pool. */
   public static Optional<Integer> number(String network) {
-    return Optional.of(NAME.matcher(network)).filter(Matcher::matches).map(it -> Integer.valueOf(it.group(1))).filter(it -> it <= MAX_POOL_SIZE);
+    return Optional.of(NAME.matcher(network))
+        .filter(Matcher::matches)
+        .map(it -> Integer.valueOf(it.group(1)))
+        .filter(it -> it <= MAX_POOL_SIZE);
   }
 
   public static Subnet preferredSubnet(int number) {
@@ -54,7 +59,10 @@ public final class IngressNetworks {
   /** Returns the numbers of the networks that must exist before the stack is deployed. */
   public static List<Integer> usedBy(StackName stack, DesiredStack desired) {
     int last = desired instanceof DesiredStack.Running run ? run.ingressNetwork().orElse(0) : 0;
-    return IntStream.rangeClosed(StackCatalogue.INGRESS_STACKS.contains(stack) ? 1 : Math.max(1, last), last).boxed().toList();
+    return IntStream.rangeClosed(
+            StackCatalogue.INGRESS_STACKS.contains(stack) ? 1 : Math.max(1, last), last)
+        .boxed()
+        .toList();
   }
 
   /** Returns the highest number that a running stack other than the ingress uses, or 0. */
@@ -62,7 +70,8 @@ public final class IngressNetworks {
     return stacks.entrySet().stream()
         .filter(stack -> !StackCatalogue.INGRESS_STACKS.contains(stack.getKey()))
         .flatMap(stack -> usedBy(stack.getKey(), stack.getValue()).stream())
-        .max(Integer::compare).orElse(0);
+        .max(Integer::compare)
+        .orElse(0);
   }
 
   /** Returns how many networks the next deployment of the ingress attaches. */
@@ -72,11 +81,14 @@ public final class IngressNetworks {
   }
 
   public static Optional<StackName> runningIngress(Map<StackName, DesiredStack> stacks) {
-    return StackCatalogue.INGRESS_STACKS.stream().filter(name -> stacks.get(name) instanceof DesiredStack.Running).findFirst();
+    return StackCatalogue.INGRESS_STACKS.stream()
+        .filter(name -> stacks.get(name) instanceof DesiredStack.Running)
+        .findFirst();
   }
 
   /** Returns how many networks the ingress has, or empty if none is running. */
   public static Optional<Integer> attached(Map<StackName, DesiredStack> stacks) {
-    return runningIngress(stacks).map(name -> usedBy(name, Objects.requireNonNull(stacks.get(name))).size());
+    return runningIngress(stacks)
+        .map(name -> usedBy(name, Objects.requireNonNull(stacks.get(name))).size());
   }
 }

@@ -1,8 +1,6 @@
 package org.personalcontainers.core.compose;
 
 import java.util.List;
-import org.personalcontainers.core.login.LoginRoute;
-import org.personalcontainers.core.spec.StackName;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +10,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.personalcontainers.core.login.LoginRoute;
+import org.personalcontainers.core.spec.StackName;
 
 /**
  * Finds what the Traefik labels of a service can affect outside that service. HAProxy reads a
@@ -60,18 +60,21 @@ public final class TraefikLabels {
 
   private TraefikLabels() {}
 
-/** Returns whether Traefik reads the labels of the service. */
-public static boolean isEnabled(Map<String, String> labels) {
-  return Set.of("1", "t", "true").contains(lowerCase(labels.getOrDefault("traefik.enable", "")));
-}
+  /** Returns whether Traefik reads the labels of the service. */
+  public static boolean isEnabled(Map<String, String> labels) {
+    return Set.of("1", "t", "true").contains(lowerCase(labels.getOrDefault("traefik.enable", "")));
+  }
 
-/** Returns the addresses outside the stack to which the labels make the ingress send requests. */
-public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, String> labels) {
-  return labels.entrySet().stream()
-      .filter(label -> lowerCase(label.getKey()).endsWith(".forwardauth.address"))
-      .map(Map.Entry::getValue).filter(address -> !address.startsWith(LoginRoute.PLACEHOLDER))
-      .filter(address -> !address.matches("https?://(tasks\\.)?" + stack + "_[\\w-]+(:[0-9]+)?(/.*)?"));
-}
+  /** Returns the addresses outside the stack to which the labels make the ingress send requests. */
+  public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, String> labels) {
+    return labels.entrySet().stream()
+        .filter(label -> lowerCase(label.getKey()).endsWith(".forwardauth.address"))
+        .map(Map.Entry::getValue)
+        .filter(address -> !address.startsWith(LoginRoute.PLACEHOLDER))
+        .filter(
+            address ->
+                !address.matches("https?://(tasks\\.)?" + stack + "_[\\w-]+(:[0-9]+)?(/.*)?"));
+  }
 
   /**
    * Returns the host names, and the routers, services and middlewares that the labels define or
@@ -79,7 +82,8 @@ public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, S
    */
   public static SortedSet<String> names(String swarmService, Map<String, String> labels) {
     SortedSet<String> names = new TreeSet<>();
-    labels.forEach((label, value) -> addNames(names, lowerCase(label), lowerCase(value))); hosts(labels).forEach(host -> names.add("host name " + host));
+    labels.forEach((label, value) -> addNames(names, lowerCase(label), lowerCase(value)));
+    hosts(labels).forEach(host -> names.add("host name " + host));
     if (!names.isEmpty()
         && labels.keySet().stream().noneMatch(label -> lowerCase(label).contains(".routers."))) {
       // Traefik creates a router for a service that defines none.
@@ -97,17 +101,20 @@ public static Stream<String> foreignAuthAddresses(StackName stack, Map<String, S
     if (reference.matches()) {
       references(value).forEach(name -> names.add("Traefik " + reference.group(1) + " " + name));
     }
-}
+  }
 
-/** Returns the host names in the rules of all routers, in lower case. */
-public static List<String> hosts(Map<String, String> labels) {
-  return labels.entrySet().stream()
-      .filter(label -> DEFINITION.matcher(lowerCase(label.getKey())).matches() && lowerCase(label.getKey()).endsWith(".rule"))
-      .flatMap(label -> HOSTS.matcher(lowerCase(label.getValue())).results())
-      .flatMap(hosts -> QUOTED.matcher(hosts.group(1)).results())
-      .map(host -> host.group(1))
-      .toList();
-}
+  /** Returns the host names in the rules of all routers, in lower case. */
+  public static List<String> hosts(Map<String, String> labels) {
+    return labels.entrySet().stream()
+        .filter(
+            label ->
+                DEFINITION.matcher(lowerCase(label.getKey())).matches()
+                    && lowerCase(label.getKey()).endsWith(".rule"))
+        .flatMap(label -> HOSTS.matcher(lowerCase(label.getValue())).results())
+        .flatMap(hosts -> QUOTED.matcher(hosts.group(1)).results())
+        .map(host -> host.group(1))
+        .toList();
+  }
 
   private static Stream<String> references(String list) {
     return Stream.of(list.split(",", -1))

@@ -26,15 +26,17 @@ public record VariableName(String value) implements StringValue<VariableName> {
   public static final VariableName STORAGE = new VariableName("PCCTL_STORAGE");
 
   /** The comma-separated values of {@code --network}. */
-public static final VariableName NETWORKS = new VariableName("PCCTL_NETWORKS");
+  public static final VariableName NETWORKS = new VariableName("PCCTL_NETWORKS");
 
-/** The values of {@code --auth}, {@code --auth-exempt} and {@code --auth-header}. */
-public static final VariableName LOGIN = new VariableName("PCCTL_LOGIN");
-public static final VariableName LOGIN_EXEMPT = new VariableName("PCCTL_LOGIN_EXEMPT");
-public static final VariableName LOGIN_HEADER = new VariableName("PCCTL_LOGIN_HEADER");
+  /** The values of {@code --auth}, {@code --auth-exempt} and {@code --auth-header}. */
+  public static final VariableName LOGIN = new VariableName("PCCTL_LOGIN");
 
-/** The variables that a deployment takes from the previous one, unless it sets them. */
-  public static final List<VariableName> KEPT = List.of(DOMAINS, STORAGE, NETWORKS, LOGIN, LOGIN_EXEMPT, LOGIN_HEADER);
+  public static final VariableName LOGIN_EXEMPT = new VariableName("PCCTL_LOGIN_EXEMPT");
+  public static final VariableName LOGIN_HEADER = new VariableName("PCCTL_LOGIN_HEADER");
+
+  /** The variables that a deployment takes from the previous one, unless it sets them. */
+  public static final List<VariableName> KEPT =
+      List.of(DOMAINS, STORAGE, NETWORKS, LOGIN, LOGIN_EXEMPT, LOGIN_HEADER);
 
   public VariableName {
     if (value.length() > MAX_LENGTH) {

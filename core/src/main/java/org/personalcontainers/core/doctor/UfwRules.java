@@ -1,10 +1,10 @@
 package org.personalcontainers.core.doctor;
 
-import org.personalcontainers.core.login.LoginRoute;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
 import java.util.List;
+import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.core.spec.IpAddress;
 
 /** The rules that a node with ufw needs. */
@@ -12,7 +12,10 @@ public final class UfwRules {
   /** The bridge through which swarm tasks reach their node. */
   public static final String BRIDGE = "docker_gwbridge";
 
-  /** The TCP ports for the web UI behind the ingress, metrics, ACME challenges and the login of apps. */
+  /**
+   * The TCP ports for the web UI behind the ingress, metrics, ACME challenges and the login of
+   * apps.
+   */
   public static final List<Integer> CONTAINER_PORTS = List.of(7670, 7671, 7674, LoginRoute.PORT);
 
   private UfwRules() {}

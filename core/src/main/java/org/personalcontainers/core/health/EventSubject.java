@@ -21,6 +21,7 @@ public record EventSubject(Kind kind, String name) {
     VOLUME,
     BRICK,
     SHARE,
+    SOURCE,
     STACK,
     SERVICE,
     ALERT,

@@ -1,10 +1,10 @@
 package org.personalcontainers.core.login;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.InvalidValueException;
-import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
-import java.text.Normalizer;
 
 /** A path that needs no login, with everything below it. */
 public record ExemptPath(String value) {
@@ -16,7 +16,9 @@ public record ExemptPath(String value) {
   public ExemptPath {
     value = value.length() > 1 ? value.replaceFirst("/$", "") : value;
     if (value.length() > 200 || !VALID.matcher(value).matches() || value.contains("..")) {
-      throw new InvalidValueException("invalid exempt path " + InvalidValueException.quoted(value), "use a path such as /api/webhook; it includes everything below it");
+      throw new InvalidValueException(
+          "invalid exempt path " + InvalidValueException.quoted(value),
+          "use a path such as /api/webhook; it includes everything below it");
     }
   }
 

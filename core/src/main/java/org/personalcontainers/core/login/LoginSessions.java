@@ -1,13 +1,14 @@
 package org.personalcontainers.core.login;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.security.MessageDigest;
-import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
 import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.core.spec.StackName;
+
 /**
  * What an agent needs to check requests to apps.
  *
@@ -15,7 +16,8 @@ import org.personalcontainers.core.spec.StackName;
  * @param hasLeader false if the manager may not know that a user was removed
  * @param revision the last commit that the manager knows
  */
-public record LoginSessions(Optional<String> uiUrl, boolean hasLeader, long revision, List<Session> sessions) {
+public record LoginSessions(
+    Optional<String> uiUrl, boolean hasLeader, long revision, List<Session> sessions) {
   public LoginSessions {
     sessions = List.copyOf(sessions);
   }
@@ -25,7 +27,8 @@ public record LoginSessions(Optional<String> uiUrl, boolean hasLeader, long revi
    *
    * @param key signs its codes and app cookies; it gives no access to the API
    */
-  public record Session(String id, String user, String key, boolean opensAll, List<StackName> apps) {
+  public record Session(
+      String id, String user, String key, boolean opensAll, List<StackName> apps) {
     public Session {
       apps = List.copyOf(apps);
     }
@@ -50,7 +53,10 @@ public record LoginSessions(Optional<String> uiUrl, boolean hasLeader, long revi
 
     private String sign(String... fields) {
       byte[] message = String.join("\n", fields).getBytes(StandardCharsets.UTF_8);
-      return id + "-" + HexFormat.of().formatHex(Digests.hmacSha256(key.getBytes(StandardCharsets.UTF_8)).doFinal(message));
+      return id
+          + "-"
+          + HexFormat.of()
+              .formatHex(Digests.hmacSha256(key.getBytes(StandardCharsets.UTF_8)).doFinal(message));
     }
 
     @Override
@@ -63,7 +69,11 @@ public record LoginSessions(Optional<String> uiUrl, boolean hasLeader, long revi
   public Optional<Session> signer(String signed, Function<Session, String> expected) {
     return sessions.stream()
         .filter(session -> signed.startsWith(session.id() + "-"))
-        .filter(session -> MessageDigest.isEqual(expected.apply(session).getBytes(StandardCharsets.UTF_8), signed.getBytes(StandardCharsets.UTF_8)))
+        .filter(
+            session ->
+                MessageDigest.isEqual(
+                    expected.apply(session).getBytes(StandardCharsets.UTF_8),
+                    signed.getBytes(StandardCharsets.UTF_8)))
         .findFirst();
   }
 }

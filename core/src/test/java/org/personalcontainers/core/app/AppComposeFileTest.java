@@ -84,13 +84,12 @@ class AppComposeFileTest {
         services:
           app:
             image: "stefanprodan/podinfo:6.9.2"
-            networks: [proxy_traefik]
+            networks: [proxy_isolated]
             deploy:
               replicas: 2
               update_config: {order: stop-first}
               labels:
                 traefik.enable: "true"
-                traefik.swarm.network: proxy_traefik
                 traefik.http.routers.podinfo.rule: "Host(`podinfo.example.org`)"
                 traefik.http.routers.podinfo.entrypoints: websecure
                 traefik.http.routers.podinfo.tls: "true"
@@ -99,7 +98,7 @@ class AppComposeFileTest {
                 traefik.http.middlewares.podinfo-retry.retry.attempts: "3"
                 traefik.http.routers.podinfo.middlewares: "podinfo-hsts,podinfo-retry"
         networks:
-          proxy_traefik: {external: true}
+          proxy_isolated: {external: true}
         """,
         AppComposeFile.render(app(Optional.of(web("podinfo.example.org")), Map.of())));
   }

@@ -188,7 +188,8 @@ class HostChecksTest {
             HostStatus.builder()
                 .hosts(new TreeMap<>(Map.of(PI1, new IpAddress("192.0.2.11"))))
                 .build()));
-    String rule = "sudo ufw allow in on docker_gwbridge to any port 7670,7671,7674,7675 proto tcp\n";
+    String rule =
+        "sudo ufw allow in on docker_gwbridge to any port 7670,7671,7674,7675 proto tcp\n";
     String remedy = problems().getLast().remedy().orElseThrow();
     assertTrue(remedy.contains(rule) && remedy.endsWith("sudo ufw allow from 192.0.2.11"), remedy);
     assertTrue(Files.readString(Path.of("../docs/guides/install.md")).contains(rule));

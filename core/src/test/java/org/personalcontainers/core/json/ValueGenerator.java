@@ -33,6 +33,7 @@ import org.personalcontainers.core.spec.CronSchedule;
 import org.personalcontainers.core.spec.DevicePath;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.EmailAddress;
+import org.personalcontainers.core.spec.GitUrl;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
@@ -68,6 +69,7 @@ final class ValueGenerator {
           Map.entry(ContentHash.class, List.of("0".repeat(64), "1".repeat(64))),
           Map.entry(RepositoryUrl.class, List.of("/mnt/backups", "s3:s3.example.org/home")),
           Map.entry(ShareUrl.class, List.of("smb://nas/photos", "nfs://nas/media")),
+          Map.entry(GitUrl.class, List.of("https://git.example.org/stacks", "git@nas:stacks")),
           Map.entry(TimeZoneName.class, List.of("UTC", "Europe/Berlin")),
           Map.entry(CronSchedule.class, List.of("0 3 * * *", "never")),
           Map.entry(MaintenanceSpec.Window.class, List.of("Sun 04:00")),

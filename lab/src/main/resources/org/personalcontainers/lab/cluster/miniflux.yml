@@ -14,7 +14,7 @@ services:
       ADMIN_PASSWORD_FILE: /run/secrets/admin_password
     depends_on: [db]
     secrets: [admin_password]
-    networks: [default, proxy_traefik]
+    networks: [default, proxy_isolated]
     deploy:
       labels:
         traefik.enable: "true"
@@ -30,7 +30,7 @@ services:
     volumes:
       - data:/var/lib/postgresql/data
 networks:
-  proxy_traefik: {external: true}
+  proxy_isolated: {external: true}
 volumes:
   data: {}
 secrets:

@@ -85,7 +85,8 @@ record PackageDependencies(String root) {
                   "agent.system")),
           Map.entry("agent.jobs", Set.of()),
           Map.entry("agent.join", Set.of()),
-          Map.entry("agent.login", Set.of("agent.jobs", "agent.network")),Map.entry("agent.logs", Set.of("agent.docker.client")),
+          Map.entry("agent.login", Set.of("agent.jobs", "agent.network")),
+          Map.entry("agent.logs", Set.of("agent.docker.client")),
           Map.entry("agent.mount", Set.of("agent.docker", "agent.system")),
           Map.entry("agent.network", Set.of("agent.system")),
           Map.entry("agent.prometheus", Set.of("agent.docker.client")),
@@ -114,7 +115,9 @@ record PackageDependencies(String root) {
                   "manager.store.events")),
           Map.entry(
               "manager.api",
-              Set.of("manager.workload.login",
+              Set.of(
+                  "manager.workload.source",
+                  "manager.workload.login",
                   "manager.access",
                   "manager.cluster.join",
                   "manager.cluster.maintenance",
@@ -337,7 +340,9 @@ record PackageDependencies(String root) {
           Map.entry("manager.monitoring.usage", Set.of("manager.control.agents")),
           Map.entry(
               "manager.server",
-              Set.of("manager.workload.login",
+              Set.of(
+                  "manager.workload.source",
+                  "manager.workload.login",
                   "manager.access",
                   "manager.api",
                   "manager.cluster.join",
@@ -496,7 +501,17 @@ record PackageDependencies(String root) {
                   "manager.workload.deploy",
                   "manager.workload.ownership",
                   "manager.workload.stack")),
-          Map.entry("manager.workload.login", Set.of("manager.access","manager.control.reconciler", "manager.control.request", "manager.control.state", "manager.store","manager.workload.ownership", "manager.workload.stack")),Map.entry(
+          Map.entry(
+              "manager.workload.login",
+              Set.of(
+                  "manager.access",
+                  "manager.control.reconciler",
+                  "manager.control.request",
+                  "manager.control.state",
+                  "manager.store",
+                  "manager.workload.ownership",
+                  "manager.workload.stack")),
+          Map.entry(
               "manager.workload.ownership",
               Set.of(
                   "manager.access",
@@ -530,6 +545,18 @@ record PackageDependencies(String root) {
                   "manager.store",
                   "manager.store.secret",
                   "manager.workload.ownership",
+                  "manager.workload.stack")),
+          Map.entry(
+              "manager.workload.source",
+              Set.of(
+                  "manager.access",
+                  "manager.control.reconciler",
+                  "manager.control.request",
+                  "manager.control.state",
+                  "manager.store",
+                  "manager.workload.deploy",
+                  "manager.workload.ownership",
+                  "manager.workload.registry",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.stack",

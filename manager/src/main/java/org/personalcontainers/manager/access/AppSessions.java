@@ -1,20 +1,32 @@
 package org.personalcontainers.manager.access;
 
-import org.personalcontainers.core.api.StackOwners;
-import org.personalcontainers.core.api.UserRole;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.Map;
+import org.personalcontainers.core.api.StackOwners;
 import org.personalcontainers.core.api.TokenList;
+import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.login.LoginSessions;
-import java.util.List;
 import org.personalcontainers.core.spec.StackName;
+
 /** Derives from the sessions of the web UI who can open which app. It stores nothing. */
 public record AppSessions(UserRepository users, StackOwners owners) {
   public List<LoginSessions.Session> all() {
-    return users.all().flatMap(user -> user.tokens().stream()
-        .filter(token -> token.kind() == TokenList.Kind.SESSION)
-        .map(token -> new LoginSessions.Session(token.id(), user.name().value(), TokenService.hash("app login " + token.hash()), user.role() == UserRole.ADMIN, apps(user))))
+    return users
+        .all()
+        .flatMap(
+            user ->
+                user.tokens().stream()
+                    .filter(token -> token.kind() == TokenList.Kind.SESSION)
+                    .map(
+                        token ->
+                            new LoginSessions.Session(
+                                token.id(),
+                                user.name().value(),
+                                TokenService.hash("app login " + token.hash()),
+                                user.role() == UserRole.ADMIN,
+                                apps(user))))
         .toList();
   }
 
@@ -23,12 +35,20 @@ public record AppSessions(UserRepository users, StackOwners owners) {
   }
 
   public boolean opens(Caller caller, StackName stack) {
-    return caller.role() == UserRole.ADMIN || caller.user().flatMap(users::find).filter(user -> apps(user).contains(stack)).isPresent();
+    return caller.role() == UserRole.ADMIN
+        || caller
+            .user()
+            .flatMap(users::find)
+            .filter(user -> apps(user).contains(stack))
+            .isPresent();
   }
 
   /** A deployer also opens their own stacks. */
   private List<StackName> apps(UserRecord user) {
-    Stream<StackName> owned = owners.owners().entrySet().stream().filter(it -> user.role() == UserRole.DEPLOYER && it.getValue().equals(user.name())).map(Map.Entry::getKey);
+    Stream<StackName> owned =
+        owners.owners().entrySet().stream()
+            .filter(it -> user.role() == UserRole.DEPLOYER && it.getValue().equals(user.name()))
+            .map(Map.Entry::getKey);
     return Stream.concat(user.apps().stream(), owned).toList();
   }
 }

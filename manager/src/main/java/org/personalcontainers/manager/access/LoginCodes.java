@@ -1,13 +1,17 @@
 package org.personalcontainers.manager.access;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import org.personalcontainers.core.login.LoginCode;
-import java.time.InstantSource;
-import java.util.List;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.personalcontainers.core.login.LoginCode;
 import org.personalcontainers.core.spec.NodeName;
-/** The unused codes of this manager. They are in memory, so that opening an app needs no quorum. Thread-safe. */
+
+/**
+ * The unused codes of this manager. They are in memory, so that opening an app needs no quorum.
+ * Thread-safe.
+ */
 public final class LoginCodes {
   private static final Duration LIFETIME = Duration.ofMinutes(1);
   private static final int MAX_PER_USER = 32;

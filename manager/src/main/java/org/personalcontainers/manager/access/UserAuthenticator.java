@@ -105,12 +105,16 @@ public record UserAuthenticator(UserRepository users) {
    */
   public boolean isMember(RemotePeer peer) {
     return peer.isNodeOrLocalUser()
-        || (peer instanceof RemotePeer.Certified certified && isAccepted(certified, UserRole.VIEWER));
+        || (peer instanceof RemotePeer.Certified certified
+            && isAccepted(certified, UserRole.VIEWER));
   }
 
   private boolean isAccepted(RemotePeer.Certified peer, UserRole role) {
     return switch (peer.role()) {
-      case USER -> findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.API).filter(user -> user.role().includes(role)).isPresent();
+      case USER ->
+          findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.API)
+              .filter(user -> user.role().includes(role))
+              .isPresent();
       case METRICS ->
           peer.name().equals(MetricsCertificate.NAME)
               || findByKey(peer.name(), peer.fingerprint(), Enrollment.Purpose.METRICS).isPresent();
@@ -118,11 +122,14 @@ public record UserAuthenticator(UserRepository users) {
     };
   }
 
-private boolean hasValidToken(ServerRequest request, UserRole role) {
- return request.header("Authorization").flatMap(value -> findToken(value, ""))
-   .or(() -> findSession(request).filter(_ -> SessionCookie.isFromOwnPage(request)))
-   .filter(caller -> caller.role().includes(role)).isPresent();
-}
+  private boolean hasValidToken(ServerRequest request, UserRole role) {
+    return request
+        .header("Authorization")
+        .flatMap(value -> findToken(value, ""))
+        .or(() -> findSession(request).filter(_ -> SessionCookie.isFromOwnPage(request)))
+        .filter(caller -> caller.role().includes(role))
+        .isPresent();
+  }
 
   private Optional<Caller> findSession(ServerRequest request) {
     return SessionCookie.secret(request)
@@ -131,10 +138,15 @@ private boolean hasValidToken(ServerRequest request, UserRole role) {
         .filter(caller -> caller.method() == Method.SESSION);
   }
 
-  /** Returns whether the client is local, or has a valid certificate or token of a user who is not a guest. */
-public boolean canReadMetrics(ServerRequest request) { return hasCredential(request, UserRole.VIEWER); }
+  /**
+   * Returns whether the client is local, or has a valid certificate or token of a user who is not a
+   * guest.
+   */
+  public boolean canReadMetrics(ServerRequest request) {
+    return hasCredential(request, UserRole.VIEWER);
+  }
 
-private boolean hasCredential(ServerRequest request, UserRole role) {
+  private boolean hasCredential(ServerRequest request, UserRole role) {
     return switch (request.peer()) {
       case RemotePeer.LocalUser _ -> true;
       case RemotePeer.Certified peer -> isAccepted(peer, role);

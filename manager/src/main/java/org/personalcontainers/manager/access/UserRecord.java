@@ -32,11 +32,13 @@ public record UserRecord(
     List<Token> tokens,
     Optional<PendingCode> enrollment,
     @StoredDefault("[]") List<PendingLink> links,
-    Optional<Totp> totp, @StoredDefault("[]") List<StackName> apps) {
+    Optional<Totp> totp,
+    @StoredDefault("[]") List<StackName> apps) {
   public UserRecord {
     keys = List.copyOf(keys);
     tokens = List.copyOf(tokens);
-    links = List.copyOf(links); apps = List.copyOf(apps);
+    links = List.copyOf(links);
+    apps = List.copyOf(apps);
   }
 
   /** The key of an issued certificate. */
@@ -81,7 +83,9 @@ public record UserRecord(
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        List.of(), Optional.empty(), List.of());
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   Optional<Token> token(String id) {
@@ -102,9 +106,11 @@ public record UserRecord(
     return new UserRecord(name, newRole, keys, password, tokens, enrollment, links, totp, apps);
   }
 
-  UserRecord withApps(List<StackName> newApps) { return new UserRecord(name, role, keys, password, tokens, enrollment, links, totp, newApps); }
+  UserRecord withApps(List<StackName> newApps) {
+    return new UserRecord(name, role, keys, password, tokens, enrollment, links, totp, newApps);
+  }
 
-UserRecord withEnrollment(PendingCode code) {
+  UserRecord withEnrollment(PendingCode code) {
     return new UserRecord(name, role, keys, password, tokens, Optional.of(code), links, totp, apps);
   }
 
@@ -116,7 +122,8 @@ UserRecord withEnrollment(PendingCode code) {
 
   /** Sets the password, and removes the login links and all sessions but the given one. */
   UserRecord withPassword(PasswordHasher.Hash hash, String keptSession) {
-    return new UserRecord(name, role, keys, Optional.of(hash), tokens, enrollment, List.of(), totp, apps)
+    return new UserRecord(
+            name, role, keys, Optional.of(hash), tokens, enrollment, List.of(), totp, apps)
         .withoutTokens(
             token -> token.kind() == TokenList.Kind.SESSION && !token.id().equals(keptSession));
   }
@@ -154,7 +161,9 @@ UserRecord withEnrollment(PendingCode code) {
             password,
             tokens,
             enrollment.filter(code -> now.isBefore(code.expiresAt())),
-            links.stream().filter(link -> now.isBefore(link.expiresAt())).toList(), totp, apps)
+            links.stream().filter(link -> now.isBefore(link.expiresAt())).toList(),
+            totp,
+            apps)
         .withoutTokens(token -> !now.isBefore(token.expiresAt()));
   }
 

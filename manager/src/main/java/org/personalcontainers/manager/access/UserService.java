@@ -1,13 +1,12 @@
 package org.personalcontainers.manager.access;
 
-import org.personalcontainers.core.spec.StackName;
-import java.util.stream.Stream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.Enrollment;
@@ -17,6 +16,8 @@ import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.spec.SourceName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.CertificateRole;
@@ -49,7 +50,9 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
                 all.add(
                     user.map(UserService::summary)
                         .orElseGet(
-                            () -> new UserList.User(name, Optional.empty(), 0, 0, false, false, List.of()))));
+                            () ->
+                                new UserList.User(
+                                    name, Optional.empty(), 0, 0, false, false, List.of()))));
     return new UserList(all);
   }
 
@@ -60,12 +63,19 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
         user.keys().size(),
         user.tokens().size(),
         user.password().isPresent(),
-        user.totp().isPresent(), user.apps());
+        user.totp().isPresent(),
+        user.apps());
   }
 
   /** Adds a user and returns its first enrollment code. */
   public Enrollment.Created add(Caller caller, UserName name, UserList.AddRequest request) {
     rejectToken(caller, "add a user");
+    if (name.value().startsWith(SourceName.ACTOR_PREFIX)) {
+      throw new UserRequestException(
+          ErrorCode.BAD_REQUEST,
+          "names that start with \"" + SourceName.ACTOR_PREFIX + "\" belong to Git sources",
+          "choose another name");
+    }
     EnrollmentCode code = newCode();
     users.add(UserRecord.of(name, request.role()).withEnrollment(pending(code, request.purpose())));
     return new Enrollment.Created(name, code.reveal(), CODE_LIFETIME.toSeconds());
@@ -185,17 +195,29 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
   }
 
   public UserList.User changeApps(UserName name, UserList.AppsChange change) {
-  return summary(users.update(name, user -> {
-    for (StackName app : change.remove()) {
-      if (!user.apps().contains(app)) {
-        throw new UserRequestException(ErrorCode.NOT_FOUND, "user \"%s\" does not have the app \"%s\"".formatted(name, app), "to list each user's apps, run: pcctl user ls");
-      }
-    }
-    return user.withApps(Stream.concat(user.apps().stream().filter(app -> !change.remove().contains(app)), change.add().stream()).distinct().sorted().toList());
-  }));
-}
+    return summary(
+        users.update(
+            name,
+            user -> {
+              for (StackName app : change.remove()) {
+                if (!user.apps().contains(app)) {
+                  throw new UserRequestException(
+                      ErrorCode.NOT_FOUND,
+                      "user \"%s\" does not have the app \"%s\"".formatted(name, app),
+                      "to list each user's apps, run: pcctl user ls");
+                }
+              }
+              return user.withApps(
+                  Stream.concat(
+                          user.apps().stream().filter(app -> !change.remove().contains(app)),
+                          change.add().stream())
+                      .distinct()
+                      .sorted()
+                      .toList());
+            }));
+  }
 
-/** Sets a password and ends the user's sessions, except that of the caller. */
+  /** Sets a password and ends the user's sessions, except that of the caller. */
   public void setPassword(Caller caller, UserName name, UserList.PasswordChange change)
       throws InterruptedException {
     boolean own = caller.user().equals(Optional.of(name));

@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.api;
 
-import org.personalcontainers.manager.workload.login.AppLoginService;
-import org.personalcontainers.manager.access.LoginCodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,6 +17,7 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.access.LoginCodes;
 import org.personalcontainers.manager.access.PasswordHasher;
 import org.personalcontainers.manager.access.SessionCookie;
 import org.personalcontainers.manager.access.TokenService;
@@ -43,8 +42,10 @@ import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.workload.exec.ExecRelay;
 import org.personalcontainers.manager.workload.files.StackFileRelay;
 import org.personalcontainers.manager.workload.files.VolumePreparation;
+import org.personalcontainers.manager.workload.login.AppLoginService;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.source.SourceService;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -58,7 +59,8 @@ public final class ManagerApi implements RequestHandler {
 
   private final ApiContext context;
   private final UserAuthenticator authenticator;
-  private final ApiRouter router; private final AppLoginService appLogin;
+  private final ApiRouter router;
+  private final AppLoginService appLogin;
   private volatile RequestHandler forwarder = this;
 
   /** The services that the endpoints use. */
@@ -83,9 +85,16 @@ public final class ManagerApi implements RequestHandler {
             cluster, dependencies.clock(), dependencies.eventLog(), dependencies.agents());
     this.authenticator = new UserAuthenticator(users);
     List<ApiRoute> routes = new ArrayList<>(routes(dependencies, context, users));
-this.appLogin = new AppLoginService(context, users, new LoginCodes(dependencies.self(), dependencies.clock()));
-routes.add(ApiRoute.of(ApiEndpoints.LIST_OWN_APPS, request -> appLogin.links(request.caller())));
-routes.add(ApiRoute.of(ApiEndpoints.OPEN_APP, (request, body) -> appLogin.open(request.caller(), request.path(ApiParameters.STACK), body)));
+    this.appLogin =
+        new AppLoginService(
+            context, users, new LoginCodes(dependencies.self(), dependencies.clock()));
+    routes.add(
+        ApiRoute.of(ApiEndpoints.LIST_OWN_APPS, request -> appLogin.links(request.caller())));
+    routes.add(
+        ApiRoute.of(
+            ApiEndpoints.OPEN_APP,
+            (request, body) ->
+                appLogin.open(request.caller(), request.path(ApiParameters.STACK), body)));
     routes.add(
         new WatchEndpoint(
                 context,
@@ -149,6 +158,8 @@ routes.add(ApiRoute.of(ApiEndpoints.OPEN_APP, (request, body) -> appLogin.open(r
     routes.addAll(new ImageEndpoints(context).all());
     routes.addAll(new RegistryEndpoints(context).all());
     routes.addAll(new JobEndpoints(context).all());
+    SourceEndpoints sources = new SourceEndpoints(new SourceService(context));
+    routes.addAll(sources.all());
     ExecRelay exec = new ExecRelay(context, tasks, new UserAuthenticator(users)::refresh);
     routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(
@@ -164,6 +175,7 @@ routes.add(ApiRoute.of(ApiEndpoints.OPEN_APP, (request, body) -> appLogin.open(r
             .all());
     routes.addAll(new DoctorEndpoints(new ClusterDoctor(context), new ApiRouter(routes)).all());
     return routes.stream()
+        .map(sources::guard)
         .map(route -> requireCurrentUsers(requireStackAccess(route, context), context.cluster()))
         .toList();
   }
@@ -223,9 +235,11 @@ routes.add(ApiRoute.of(ApiEndpoints.OPEN_APP, (request, body) -> appLogin.open(r
     return router;
   }
 
-  public AppLoginService appLogin() { return appLogin; }
+  public AppLoginService appLogin() {
+    return appLogin;
+  }
 
-public UserAuthenticator authenticator() {
+  public UserAuthenticator authenticator() {
     return authenticator;
   }
 

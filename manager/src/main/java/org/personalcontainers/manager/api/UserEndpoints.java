@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.api;
 
-import org.personalcontainers.manager.workload.stack.StackStateLookup;
-import org.personalcontainers.core.spec.StackName;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +23,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.access.LoginLinkService;
 import org.personalcontainers.manager.access.SessionCookie;
@@ -35,6 +34,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.UnknownOutcomeException;
 import org.personalcontainers.manager.control.state.ManagerPeers;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
@@ -57,7 +57,8 @@ record UserEndpoints(
         ApiRoute.of(ApiEndpoints.ADD_USER, this::add),
         ApiRoute.of(ApiEndpoints.CREATE_ENROLLMENT, this::enroll),
         ApiRoute.of(ApiEndpoints.SET_USER_ROLE, this::setRole),
-        ApiRoute.of(ApiEndpoints.CHANGE_USER_APPS, this::changeApps), ApiRoute.of(ApiEndpoints.SET_PASSWORD, this::setPassword),
+        ApiRoute.of(ApiEndpoints.CHANGE_USER_APPS, this::changeApps),
+        ApiRoute.of(ApiEndpoints.SET_PASSWORD, this::setPassword),
         ApiRoute.of(
             ApiEndpoints.ENABLE_TOTP, (request, body) -> setTotp(request, Optional.of(body))),
         ApiRoute.of(ApiEndpoints.DISABLE_TOTP, request -> setTotp(request, Optional.empty())),
@@ -142,18 +143,23 @@ record UserEndpoints(
   }
 
   private UserList.User changeApps(ApiRequest request, UserList.AppsChange change) {
-  for (StackName app : change.add()) {
-    if (new StackStateLookup(context, app).currentContent().isEmpty()) {
-      throw ApiException.notFound("stack \"" + app + "\" not found", "to list stacks, run: pcctl stack ls");
+    for (StackName app : change.add()) {
+      if (new StackStateLookup(context, app).currentContent().isEmpty()) {
+        throw ApiException.notFound(
+            "stack \"" + app + "\" not found", "to list stacks, run: pcctl stack ls");
+      }
     }
+    UserName name = request.path(ApiParameters.USER);
+    UserList.User user = users(request).changeApps(name, change);
+    recordEvent(
+        request,
+        EventType.USER_APPS_CHANGED,
+        name,
+        "set the apps of user " + name + " to " + user.apps());
+    return user;
   }
-  UserName name = request.path(ApiParameters.USER);
-  UserList.User user = users(request).changeApps(name, change);
-  recordEvent(request, EventType.USER_APPS_CHANGED, name, "set the apps of user " + name + " to " + user.apps());
-  return user;
-}
 
-private NoBody setPassword(ApiRequest request, UserList.PasswordChange body)
+  private NoBody setPassword(ApiRequest request, UserList.PasswordChange body)
       throws InterruptedException {
     UserName name = request.path(ApiParameters.USER);
     users(request).setPassword(request.caller(), name, body);

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.manager.cluster.spec.SpecStackDeployer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,6 +16,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.PeriodicTask;
+import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.cluster.join.RevocationList;
 import org.personalcontainers.manager.cluster.maintenance.MaintenanceHandler;
@@ -27,6 +27,7 @@ import org.personalcontainers.manager.cluster.membership.HttpManagerClient;
 import org.personalcontainers.manager.cluster.membership.RaftMembershipController;
 import org.personalcontainers.manager.cluster.peer.ForwardedRequestHandler;
 import org.personalcontainers.manager.cluster.peer.PeerService;
+import org.personalcontainers.manager.cluster.spec.SpecStackDeployer;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.agents.AgentSource;
 import org.personalcontainers.manager.control.agents.IngressClient;
@@ -67,13 +68,14 @@ import org.personalcontainers.manager.workload.registry.ImageUpdateController;
 import org.personalcontainers.manager.workload.registry.PushedImages;
 import org.personalcontainers.manager.workload.registry.RegistryController;
 import org.personalcontainers.manager.workload.schedule.JobController;
+import org.personalcontainers.manager.workload.source.SourceController;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.identity.RevokedKeys;
 
 /** The services that a manager runs once it has a store. */
 final class ClusterRuntime implements AutoCloseable {
   private static final Duration POOL_INTERVAL = Duration.ofSeconds(5);
-private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
   private static final Duration REGISTRY_RETRY_DELAY = Duration.ofSeconds(10);
 
   private final RaftStoreFactory.OpenStore opened;
@@ -209,7 +211,12 @@ private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
             "schedule maintenance",
             observers.log(),
             new MaintenanceScheduler(service)::runPass),
-        PeriodicTask.every(POOL_INTERVAL, "add networks to the ingress", observers.log(), () -> SpecStackDeployer.enlargeIngressPool(context)),PeriodicTask.every(
+        PeriodicTask.every(
+            POOL_INTERVAL,
+            "add networks to the ingress",
+            observers.log(),
+            () -> SpecStackDeployer.enlargeIngressPool(context)),
+        PeriodicTask.every(
             PushedImages.INTERVAL,
             "load pushed images",
             observers.log(),
@@ -224,6 +231,11 @@ private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
             "pull images for failover",
             observers.log(),
             new ImagePullController(context)::runPass),
+        PeriodicTask.every(
+            SourceController.INTERVAL,
+            "poll Git sources",
+            observers.log(),
+            sourceController(context, observers)::runPass),
         PeriodicTask.every(
             JobController.INTERVAL,
             "run scheduled jobs",
@@ -241,6 +253,15 @@ private static final Duration REGISTRY_INTERVAL = Duration.ofSeconds(2);
             new BackupScheduler(context)::runPass),
         new OperationDriver(context, handlers, Thread::startVirtualThread, observers.log())
             .start());
+  }
+
+  private static SourceController sourceController(ApiContext context, Observers observers) {
+    return new SourceController(
+        context,
+        new ProcessCommandRunner(List.of()),
+        SourceController.CACHE,
+        Thread::startVirtualThread,
+        observers.log());
   }
 
   /** Each task has its own thread, because a registry can respond slowly. */

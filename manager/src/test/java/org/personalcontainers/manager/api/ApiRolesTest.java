@@ -82,16 +82,16 @@ class ApiRolesTest {
       deployer GET /v1/catalogue/{stack}/files
       admin PUT /v1/catalogue/{stack}/files
       admin DELETE /v1/catalogue/{stack}/files
-      viewer PUT /v1/users/{user}/totp
-      viewer DELETE /v1/users/{user}/totp
+      guest PUT /v1/users/{user}/totp
+      guest DELETE /v1/users/{user}/totp
       admin PUT /v1/spec/maintenance
       viewer GET /v1/secrets
-      viewer PUT /v1/users/{user}/password
+      guest PUT /v1/users/{user}/password
       viewer GET /v1/tokens
       viewer POST /v1/tokens
       viewer DELETE /v1/tokens/{token}
-      viewer DELETE /v1/session
-      viewer GET /v1/whoami
+      guest DELETE /v1/session
+      guest GET /v1/whoami
       admin GET /v1/spec
       admin GET /v1/history/{revision}
       deployer GET /v1/stacks/{stack}
@@ -194,13 +194,23 @@ class ApiRolesTest {
       admin PUT /v1/users/{user}/role
       admin DELETE /v1/users/{user}
       admin POST /v1/enrollments/completion
+      admin POST /v1/users/{user}/apps
+      guest GET /v1/session/apps
+      guest POST /v1/session/apps/{stack}
+      viewer GET /v1/sources
+      admin PUT /v1/sources/{source}
+      admin DELETE /v1/sources/{source}
+      deployer POST /v1/sources/{source}/sync
+      admin PUT /v1/sources/{source}/stacks/{stack}
+      admin DELETE /v1/sources/{source}/stacks/{stack}
       socket POST /v1/bootstrap/plan
       socket POST /v1/bootstrap
       socket POST /v1/adoption/plan
       socket POST /v1/adoption
       """;
 
-  private static final List<String> LEVELS = List.of("none", "viewer", "deployer", "admin");
+  private static final List<String> LEVELS =
+      List.of("none", "guest", "viewer", "deployer", "admin");
 
   private static Map<String, String> requiredAccess() {
     return REQUIRED_ACCESS
@@ -223,8 +233,10 @@ class ApiRolesTest {
     Client certificate = users.add("anna", role);
     for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
       String required = requiredAccess().getOrDefault(endpoint.toString(), "");
-      TokenList.Created token = users.token(certificate);
-      for (Client client : List.of(certificate, Client.of(token))) {
+      // A guest cannot create a token.
+      Optional<TokenList.Created> token =
+          role == UserRole.GUEST ? Optional.empty() : Optional.of(users.token(certificate));
+      for (Client client : List.of(certificate, token.map(Client::of).orElse(certificate))) {
         ServerResponse response = users.api().handle(request(client, endpoint));
         String context = endpoint + ": " + UserApiFixture.text(response);
         if (required.equals("socket")) {
@@ -240,8 +252,11 @@ class ApiRolesTest {
           assertFalse(Set.of(401, 403).contains(response.status()), context);
         }
       }
-      users.send(
-          certificate, ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.token().id()));
+      if (token.isPresent()) {
+        users.send(
+            certificate,
+            ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.get().token().id()));
+      }
     }
   }
 
@@ -310,7 +325,7 @@ class ApiRolesTest {
 
     for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
       if (endpoint.isPathParameter(ApiParameters.STACK)
-          && endpoint.role().orElseThrow() != UserRole.VIEWER) {
+          && !Set.of(UserRole.GUEST, UserRole.VIEWER).contains(endpoint.role().orElseThrow())) {
         for (String stack : List.of("admins", "ottos")) {
           assertEquals(403, status(users, dora, endpoint, stack), endpoint + " " + stack);
         }
@@ -334,6 +349,7 @@ class ApiRolesTest {
             ApiEndpoints.SET_SECRET,
             ApiEndpoints.ROTATE_SECRET,
             ApiEndpoints.REMOVE_SECRET,
+            ApiEndpoints.SYNC_SOURCE,
             ApiEndpoints.LIST_REGISTRIES),
         ApiEndpoints.all().stream()
             .filter(endpoint -> endpoint.role().equals(Optional.of(UserRole.DEPLOYER)))

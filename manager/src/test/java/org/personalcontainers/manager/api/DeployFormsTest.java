@@ -269,6 +269,7 @@ class DeployFormsTest {
 
   @Test
   void everyBuiltInStackPassesDryRunWithItsRequiredValues() throws Exception {
+    users.fixture().setResourceSource((_, _) -> List.of("mosquitto_clients"));
     stacks.observeHardware("pi1", false);
     SpecRevision spec = users.ok(ROOT, ApiEndpoints.GET_SPEC.call());
     String yaml =

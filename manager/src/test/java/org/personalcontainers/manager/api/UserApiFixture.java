@@ -89,7 +89,7 @@ public final class UserApiFixture {
   }
 
   /** Asserts success and returns the response body. */
-  <R> R ok(Client client, ApiCall<?, R> call) throws InterruptedException {
+  public <R> R ok(Client client, ApiCall<?, R> call) throws InterruptedException {
     ServerResponse response = send(client, call);
     assertTrue(response.status() < 300, text(response));
     Class<R> type = call.endpoint().responseType();
@@ -98,7 +98,7 @@ public final class UserApiFixture {
         : JsonCodec.of(type).read(response.body());
   }
 
-  static String text(ServerResponse response) {
+  public static String text(ServerResponse response) {
     return new String(response.body(), StandardCharsets.UTF_8);
   }
 

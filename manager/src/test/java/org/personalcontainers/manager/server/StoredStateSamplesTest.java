@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.server;
 
-import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,6 +61,8 @@ import org.personalcontainers.manager.workload.certificates.AcmeOrderRecord;
 import org.personalcontainers.manager.workload.certificates.CertificateRecord;
 import org.personalcontainers.manager.workload.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
+import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.VerificationRecord;
@@ -95,7 +96,8 @@ final class StoredStateSamplesTest {
           json("findings", OpenFindingsRecord.class),
           json("history", RevisionList.Revision.class),
           json("image-update", ImageUpdateRecord.class),
-          json("ingress-network", IngressNetworkAssignments.Assignment.class),text("invited", MemberId::parse),
+          json("ingress-network", IngressNetworkAssignments.Assignment.class),
+          text("invited", MemberId::parse),
           json("jobs", JobList.class),
           json("catalogue", Catalogue.Directory.class),
           json("key", JoinKeyRecord.class),
@@ -106,6 +108,7 @@ final class StoredStateSamplesTest {
           text("revoked-keys", RevokedKeys::parse),
           json("schema", StateSchema.StoredVersion.class),
           json("secret", SecretRecord.class),
+          json("source", SourceRecord.class),
           json("stack", StackRevision.class),
           text("stack-file", GzipCodec::decode),
           json("stack-owners", StackOwners.class),

@@ -1,7 +1,5 @@
 package org.personalcontainers.transport.agent;
 
-import org.personalcontainers.core.login.LoginCode;
-import org.personalcontainers.core.login.LoginSessions;
 import static org.personalcontainers.core.api.ApiEndpoint.declare;
 import static org.personalcontainers.core.api.ApiParameters.EXEC_SESSION;
 import static org.personalcontainers.core.api.ApiParameters.HASH;
@@ -52,6 +50,8 @@ import org.personalcontainers.core.json.PendingUpdates;
 import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
+import org.personalcontainers.core.login.LoginCode;
+import org.personalcontainers.core.login.LoginSessions;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
@@ -397,11 +397,16 @@ public final class AgentEndpoints {
 
   // Served by managers to the agents of ingress nodes
 
-public static final ApiEndpoint<NoBody, LoginSessions> GET_LOGIN_SESSIONS = declare("GET", "/v1/login-sessions", "Get the sessions that can open apps").returns(LoginSessions.class);
+  public static final ApiEndpoint<NoBody, LoginSessions> GET_LOGIN_SESSIONS =
+      declare("GET", "/v1/login-sessions", "Get the sessions that can open apps")
+          .returns(LoginSessions.class);
 
-public static final ApiEndpoint<LoginCode, NoBody> REDEEM_LOGIN_CODE = declare("POST", "/v1/login-codes", "Use up a code; 403 if it is used or expired").body(LoginCode.class).returns(NoBody.class);
+  public static final ApiEndpoint<LoginCode, NoBody> REDEEM_LOGIN_CODE =
+      declare("POST", "/v1/login-codes", "Use up a code; 403 if it is used or expired")
+          .body(LoginCode.class)
+          .returns(NoBody.class);
 
-private AgentEndpoints() {}
+  private AgentEndpoints() {}
 
   /** The agent forwards this request to the manager's socket. Only managers know its types. */
   public static <Q, R> ApiEndpoint<Q, R> memberCommand(Class<Q> command, Class<R> status) {

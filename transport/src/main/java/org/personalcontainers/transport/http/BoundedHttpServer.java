@@ -102,7 +102,9 @@ public final class BoundedHttpServer implements AutoCloseable {
     HttpConfiguration config = new HttpConfiguration();
     config.setHttpCompliance(HttpCompliance.STRICT);
     config.setRequestHeaderSize(limits.headBytes());
-    config.setMaxResponseHeaderSize(Math.max(config.getMaxResponseHeaderSize(), 4 * limits.headBytes()));config.setHeaderCacheSize(0);
+    config.setMaxResponseHeaderSize(
+        Math.max(config.getMaxResponseHeaderSize(), 4 * limits.headBytes()));
+    config.setHeaderCacheSize(0);
     config.setSendServerVersion(false);
     config.setSendDateHeader(false);
     config.setUseInputDirectByteBuffers(false);

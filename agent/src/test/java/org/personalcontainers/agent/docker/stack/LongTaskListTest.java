@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.docker.stack;
 
-import org.personalcontainers.core.login.LoginRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.ingress.DockerSocketProxy;
 import org.personalcontainers.agent.logs.LogEndpoint;
+import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -185,7 +185,8 @@ class LongTaskListTest extends StackDaemonFixture {
               () -> {
                 throw new IllegalStateException("no other agent should be contacted");
               },
-              () -> RevokedKeys.NONE, () -> LoginRoute.PLACEHOLDER);
+              () -> RevokedKeys.NONE,
+              () -> LoginRoute.PLACEHOLDER);
       RemotePeer traefik = new RemotePeer.LocalUser("root", "root");
       return proxy.handle(
           new ServerRequest("GET", "/services", new TreeMap<>(), new byte[0], traefik));

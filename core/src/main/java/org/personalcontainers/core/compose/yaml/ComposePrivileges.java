@@ -1,34 +1,33 @@
 package org.personalcontainers.core.compose.yaml;
 
-import org.personalcontainers.core.compose.SharedResource;
-import org.personalcontainers.core.compose.IngressNetworks;
-import java.util.regex.Matcher;
-import java.util.LinkedHashSet;
-import org.personalcontainers.core.spec.InvalidValueException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHashedName;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.ServicePort.Range;
+import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.StackName;
@@ -59,10 +58,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   private static final Set<String> SAFE_MOUNT_TYPES = Set.of("volume", "bind", "tmpfs");
   private static final List<Range> INGRESS_PORTS = List.of(new Range(80, 80), new Range(443, 443));
 
-  
-/** The networks through which one stack lets others connect. */
-private static final Pattern STACK_NETWORK = Pattern.compile("(.+)_(clients|default)");
-
+  /** The networks through which one stack lets others connect. */
+  private static final Pattern STACK_NETWORK = Pattern.compile("(.+)_(clients|default)");
 
   private static final Pattern NODE_LOCAL_REGISTRY =
       Pattern.compile("((.*\\.)?localhost\\.?|(0|127|169\\.254)\\.[0-9.]+)(:[0-9]+)?");
@@ -98,12 +95,20 @@ private static final Pattern STACK_NETWORK = Pattern.compile("(.+)_(clients|defa
    * Returns what only an admin can add to an unprivileged stack: the cluster's networks other than
    * that of the ingress, NAS shares, and registries on a node's own addresses.
    */
-  public Set<SharedResource> shared(RenderedStack rendered) { Set<SharedResource> found = new LinkedHashSet<>();
+  public Set<SharedResource> shared(RenderedStack rendered) {
+    Set<SharedResource> found = new LinkedHashSet<>();
     for (RenderedServices services : RenderedServices.parse(rendered.compose()).stream().toList()) {
       ComposeNode root = new ComposeNode(KeyPath.ROOT, services.file().document());
       StackNetworks.used(services.file()).stream()
-          .filter(key -> !key.value().equals(IngressNetworks.ISOLATED)).flatMap(key -> externalNames(root, key)) .filter(name -> !name.equals(IngressNetworks.SHARED)) .forEach(name -> found.add(SharedResource.Kind.NETWORK.named(name)));
-services.file().services().values().stream().flatMap(service -> TraefikLabels.foreignAuthAddresses(stack, service.metadata().deployLabels())).forEach(address -> found.add(SharedResource.Kind.FORWARD_AUTH.named(address)));
+          .filter(key -> !key.value().equals(IngressNetworks.ISOLATED))
+          .flatMap(key -> externalNames(root, key))
+          .filter(name -> !name.equals(IngressNetworks.SHARED))
+          .forEach(name -> found.add(SharedResource.Kind.NETWORK.named(name)));
+      services.file().services().values().stream()
+          .flatMap(
+              service ->
+                  TraefikLabels.foreignAuthAddresses(stack, service.metadata().deployLabels()))
+          .forEach(address -> found.add(SharedResource.Kind.FORWARD_AUTH.named(address)));
       services.images().values().stream()
           .filter(image -> image.contains("/"))
           .map(image -> image.substring(0, image.indexOf('/')).toLowerCase(Locale.ROOT))
@@ -126,11 +131,13 @@ services.file().services().values().stream().flatMap(service -> TraefikLabels.fo
   }
 
   /** Returns the stack that has created this network for its clients. */
-public static Optional<StackName> providerOf(String network) {
-  return Optional.of(STACK_NETWORK.matcher(network)).filter(Matcher::matches).flatMap(it -> InvalidValueException.ifValid(() -> new StackName(it.group(1))));
-}
+  public static Optional<StackName> providerOf(String network) {
+    return Optional.of(STACK_NETWORK.matcher(network))
+        .filter(Matcher::matches)
+        .flatMap(it -> InvalidValueException.ifValid(() -> new StackName(it.group(1))));
+  }
 
-private static Stream<String> externalNames(ComposeNode root, ResourceName key) {
+  private static Stream<String> externalNames(ComposeNode root, ResourceName key) {
     return root.descendant("networks", key.value()).filter(ComposeNode::isExternal).stream()
         .flatMap(network -> names(network, key).stream());
   }
@@ -268,7 +275,16 @@ private static Stream<String> externalNames(ComposeNode root, ResourceName key) 
   private Optional<String> networkDefinition(ComposeNode network, ResourceName key) {
     if (network.isExternal()) {
       return names(network, key).stream()
-          .filter(name -> !isClusterOverlay(name) && providerOf(name).isEmpty()).filter(name -> !key.value().equals(IngressNetworks.ISOLATED) || IngressNetworks.number(name).isEmpty())
+          .filter(
+              name ->
+                  !isClusterOverlay(name)
+                      && (providerOf(name).isEmpty()
+                          || spec.networks().keySet().stream()
+                              .anyMatch(it -> it.value().equals(name))))
+          .filter(
+              name ->
+                  !key.value().equals(IngressNetworks.ISOLATED)
+                      || IngressNetworks.number(name).isEmpty())
           .findFirst()
           .map(name -> name + " is not an overlay network from cluster.yml");
     }

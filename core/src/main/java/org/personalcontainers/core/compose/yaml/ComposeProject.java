@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.EnvParseResult;
 import org.personalcontainers.core.compose.LocalFilePath;
@@ -33,6 +34,16 @@ import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
  * Variables are not replaced, so the result has no secret values.
  */
 public final class ComposeProject {
+  /** The conventional names of a project's file, in order of preference. */
+  public static final List<String> FILE_NAMES =
+      List.of(
+          "compose.yml",
+          "compose.yaml",
+          "docker-compose.yml",
+          "docker-compose.yaml",
+          "stack.yml",
+          "stack.yaml");
+
   private static final String INCLUDE = "include";
   private static final List<String> SECTIONS =
       List.of("services", "networks", "volumes", "configs", "secrets");
@@ -71,6 +82,14 @@ public final class ComposeProject {
 
   private ComposeProject(SourceReader reader) {
     this.reader = reader;
+  }
+
+  /**
+   * Returns the names that the override file of a project's file can have, in order of preference.
+   */
+  public static Stream<String> overrideNames(String file) {
+    return Stream.of(file.replaceFirst("\\.ya?ml$", ""), "compose", "docker-compose")
+        .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"));
   }
 
   /** Returns empty if the file uses no other one. Throws {@link MergeException}. */

@@ -67,7 +67,8 @@ final class ComposeServiceParser {
   Optional<ComposeService> parse(ComposeNode node, Entry entry) {
     Optional<ServiceName> name = diagnostics.parseKey(node, entry, ServiceName::new);
     Optional<String> image = image(node, entry);
-    traefik.check(node); LoginLabels.check(node, diagnostics);
+    traefik.check(node);
+    LoginLabels.check(node, diagnostics);
     new AutoUpdateLabelCheck(diagnostics).check(node, image);
     node.child("labels").ifPresent(this::checkBackupLabels);
     node.descendant("deploy", "labels").ifPresent(this::checkBackupLabels);

@@ -88,7 +88,11 @@ public final class ComposeYaml {
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(ImportedImages.apply(OnlyIfFilter.apply(document), all), all);
     Mapping chosen =
-        MountTranslator.apply(NetworkAttachments.addRequested(DomainRoutes.apply(routed, all, diagnostics), all, diagnostics), all, diagnostics);
+        MountTranslator.apply(
+            NetworkAttachments.addRequested(
+                DomainRoutes.apply(routed, all, diagnostics), all, diagnostics),
+            all,
+            diagnostics);
     Mapping translated =
         StackExtensions.withPrePull(translate(chosen, diagnostics), tree, normalizer);
     boolean isolated =

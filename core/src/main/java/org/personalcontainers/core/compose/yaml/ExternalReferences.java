@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose.yaml;
 
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +9,7 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.compose.ExternalResource.Kind;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
@@ -34,7 +34,8 @@ public final class ExternalReferences {
   public static List<Reference> of(ComposeFile file) {
     return Stream.of(
             find(file, Kind.NETWORK, StackNetworks::used)
-                .filter(found -> !PREDEFINED_NETWORKS.contains(found.resource().name())).filter(found -> !found.path().last().equals(IngressNetworks.ISOLATED)),
+                .filter(found -> !PREDEFINED_NETWORKS.contains(found.resource().name()))
+                .filter(found -> !found.path().last().equals(IngressNetworks.ISOLATED)),
             find(file, Kind.CONFIG, service -> service.references().configs()),
             find(file, Kind.SECRET, service -> service.references().secrets()))
         .flatMap(references -> references)

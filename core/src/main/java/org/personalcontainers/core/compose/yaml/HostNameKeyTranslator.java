@@ -1,12 +1,12 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.util.stream.Stream;
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
@@ -28,7 +28,6 @@ record HostNameKeyTranslator(
   private static final String PORT = "x-container-port";
   private static final String SERVICE = "application";
   private static final String NETWORKS = "networks";
-  
 
   YamlNode.Mapping translate(YamlNode.Mapping document, VariableValues values) {
     Optional<ComposeNode> names = read(HOST_NAMES, new ValueSchema.ListOf(ScalarType.TEXT));
@@ -72,21 +71,30 @@ record HostNameKeyTranslator(
     return labels;
   }
 
+  /** Adds the labels to a service, and attaches it to a network of the ingress. */
+  static YamlNode.Mapping withRoute(
+      YamlNode.Mapping document, String target, Map<String, String> labels) {
+    return YamlTreeEdits.updateService(
+        NetworkAttachments.attach(
+            document, target, ingressNetwork(new ComposeNode(KeyPath.ROOT, document), target)),
+        target,
+        service ->
+            YamlTreeEdits.update(
+                service, "deploy", deploy -> YamlTreeEdits.withSettings(deploy, "labels", labels)));
+  }
 
-/** Adds the labels to a service, and attaches it to a network of the ingress. */
-static YamlNode.Mapping withRoute(YamlNode.Mapping document, String target, Map<String, String> labels) {
-  return YamlTreeEdits.updateService(
-      NetworkAttachments.attach(document, target, ingressNetwork(new ComposeNode(KeyPath.ROOT, document), target)),
-      target,
-      service -> YamlTreeEdits.update(service, "deploy", deploy -> YamlTreeEdits.withSettings(deploy, "labels", labels)));
-}
-
-/** Prometheus reaches the services that it scrapes on the shared network. */
-private static String ingressNetwork(ComposeNode root, String service) {
-  boolean isScraped = Stream.of(root.descendant("services", service, "labels"), root.descendant("services", service, "deploy", "labels"))
-      .anyMatch(labels -> "true".equals(ComposeLabels.of(labels).get("prometheus.io/scrape")));
-  return isScraped || root.descendant(NETWORKS, IngressNetworks.SHARED).isPresent() ? IngressNetworks.SHARED : IngressNetworks.ISOLATED;
-}
+  /** Prometheus reaches the services that it scrapes on the shared network. */
+  private static String ingressNetwork(ComposeNode root, String service) {
+    boolean isScraped =
+        Stream.of(
+                root.descendant("services", service, "labels"),
+                root.descendant("services", service, "deploy", "labels"))
+            .anyMatch(
+                labels -> "true".equals(ComposeLabels.of(labels).get("prometheus.io/scrape")));
+    return isScraped || root.descendant(NETWORKS, IngressNetworks.SHARED).isPresent()
+        ? IngressNetworks.SHARED
+        : IngressNetworks.ISOLATED;
+  }
 
   private Optional<ComposeNode> read(String key, ValueSchema schema) {
     KeyPath path = KeyPath.ROOT.key(key);
@@ -103,5 +111,4 @@ private static String ingressNetwork(ComposeNode root, String service) {
     }
     return text;
   }
-
 }

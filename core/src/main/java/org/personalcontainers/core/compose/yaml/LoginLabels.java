@@ -1,28 +1,32 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.List;
-import org.personalcontainers.core.compose.ComposeFile;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.spec.InvalidValueException;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.AccessChange;
+import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
-import java.util.Set;
+import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.login.ExemptPath;
-import org.personalcontainers.core.compose.TraefikLabels;
-import java.util.regex.Matcher;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
-import java.util.Optional;
-import java.util.Map;
 import org.personalcontainers.core.login.LoginRoute;
-/** Turns {@code --auth cluster}, or the labels for it, into a Traefik middleware on every router of a service. */
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+
+/**
+ * Turns {@code --auth cluster}, or the labels for it, into a Traefik middleware on every router of
+ * a service.
+ */
 public final class LoginLabels {
   public static final String LABEL = "org.personalcontainers.auth";
   private static final String EXEMPT = LABEL + ".exempt";
@@ -32,11 +36,12 @@ public final class LoginLabels {
   private static final String IF_AVAILABLE = "if-available";
 
   private static final String MIDDLEWARES = "traefik.http.middlewares.";
-  private static final Pattern ROUTER = Pattern.compile("(?i)(traefik\\.http\\.routers\\.[^.]+)\\..*");
+  private static final Pattern ROUTER =
+      Pattern.compile("(?i)(traefik\\.http\\.routers\\.[^.]+)\\..*");
 
   /**
-   * Traefik replaces these headers with those of the agent's response. Apps take them for the user, or
-   * for another path. Some servers treat every punctuation mark in a name as a hyphen.
+   * Traefik replaces these headers with those of the agent's response. Apps take them for the user,
+   * or for another path. Some servers treat every punctuation mark in a name as a hyphen.
    */
   private static final String REPLACED_HEADERS =
       "(?i)^(cookie$|(x.)?remote.(user|name|email|group)|x.forwarded.(user|email|group|preferred)|x.(webauth|auth.request|authentik).|x.(original|rewrite).ur[il])";
@@ -45,14 +50,28 @@ public final class LoginLabels {
 
   /** A mistake is an error, because it would leave the app open. */
   static void check(ComposeNode service, ComposeDiagnostics diagnostics) {
-    service.child("labels").filter(labels -> ComposeLabels.of(Optional.of(labels)).containsKey(LABEL))
-        .ifPresent(labels -> diagnostics.reject(labels, LABEL + " has no effect on a container", "move it to deploy: {labels: ...}"));
-    service.descendant("deploy", "labels").ifPresent(node -> {
-      SortedMap<String, String> labels = ComposeLabels.of(Optional.of(node));
-      if (!Set.of("", AccessChange.CLUSTER, IF_AVAILABLE).contains(labels.getOrDefault(LABEL, ""))) {
-        diagnostics.reject(ComposeLabels.find(node, LABEL), "invalid value of " + LABEL, "use cluster, or remove the label");
-      }
-    });
+    service
+        .child("labels")
+        .filter(labels -> ComposeLabels.of(Optional.of(labels)).containsKey(LABEL))
+        .ifPresent(
+            labels ->
+                diagnostics.reject(
+                    labels,
+                    LABEL + " has no effect on a container",
+                    "move it to deploy: {labels: ...}"));
+    service
+        .descendant("deploy", "labels")
+        .ifPresent(
+            node -> {
+              SortedMap<String, String> labels = ComposeLabels.of(Optional.of(node));
+              if (!Set.of("", AccessChange.CLUSTER, IF_AVAILABLE)
+                  .contains(labels.getOrDefault(LABEL, ""))) {
+                diagnostics.reject(
+                    ComposeLabels.find(node, LABEL),
+                    "invalid value of " + LABEL,
+                    "use cluster, or remove the label");
+              }
+            });
   }
 
   /**
@@ -64,27 +83,40 @@ public final class LoginLabels {
   public static ComposeFile apply(ComposeFile file, StackName stack, boolean isAvailable) {
     String requested = value(file, VariableName.LOGIN).orElse("");
     if (!Set.of("", AccessChange.CLUSTER, AccessChange.NONE).contains(requested)) {
-      throw new InvalidValueException("invalid value of " + VariableName.LOGIN, "use cluster or none");
+      throw new InvalidValueException(
+          "invalid value of " + VariableName.LOGIN, "use cluster or none");
     }
     Mapping document = file.document();
     for (ComposeService service : file.services().values()) {
       SortedMap<String, String> labels = service.metadata().deployLabels();
-      boolean isDefault = IF_AVAILABLE.equals(labels.get(LABEL)) && isAvailable && !requested.equals(AccessChange.NONE);
-      if (TraefikLabels.isEnabled(labels) && (isDefault || requested.equals(AccessChange.CLUSTER) || hasLogin(service))) {
-        document = YamlTreeEdits.withDeployLabels(document, service.name(), List.of(), addedLabels(file, stack, service));
+      boolean isDefault =
+          IF_AVAILABLE.equals(labels.get(LABEL))
+              && isAvailable
+              && !requested.equals(AccessChange.NONE);
+      if (TraefikLabels.isEnabled(labels)
+          && (isDefault || requested.equals(AccessChange.CLUSTER) || hasLogin(service))) {
+        document =
+            YamlTreeEdits.withDeployLabels(
+                document, service.name(), List.of(), addedLabels(file, stack, service));
       }
     }
     return file.with(document, file.services());
   }
 
-  private static Map<String, String> addedLabels(ComposeFile file, StackName stack, ComposeService service) {
+  private static Map<String, String> addedLabels(
+      ComposeFile file, StackName stack, ComposeService service) {
     SortedMap<String, String> labels = service.metadata().deployLabels();
     if (TraefikLabels.hosts(labels).isEmpty()) {
-      throw new InvalidValueException("service " + service.name() + " has no router with a host name", "add a rule with Host(`NAME`), or use --domain");
+      throw new InvalidValueException(
+          "service " + service.name() + " has no router with a host name",
+          "add a rule with Host(`NAME`), or use --domain");
     }
     Map<String, String> added = new TreeMap<>(Map.of(LABEL, AccessChange.CLUSTER));
-    added.put(EXEMPT, value(file, VariableName.LOGIN_EXEMPT).orElse(labels.getOrDefault(EXEMPT, "")));
-    added.put(HEADER, value(file, VariableName.LOGIN_HEADER).orElse(labels.getOrDefault(HEADER, "false")));
+    added.put(
+        EXEMPT, value(file, VariableName.LOGIN_EXEMPT).orElse(labels.getOrDefault(EXEMPT, "")));
+    added.put(
+        HEADER,
+        value(file, VariableName.LOGIN_HEADER).orElse(labels.getOrDefault(HEADER, "false")));
     String middleware = (stack + "_" + service.name() + "-login").replace('.', '-');
     String prefix = MIDDLEWARES + middleware + ".forwardauth.";
     added.put(prefix + "address", route(stack, added).address());
@@ -95,17 +127,25 @@ public final class LoginLabels {
       Matcher router = ROUTER.matcher(label);
       if (router.matches()) {
         String name = router.group(1) + ".middlewares";
-        String key = labels.keySet().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
+        String key =
+            labels.keySet().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
         // The login comes first, so that it sees the path before another middleware changes it.
-        added.put(key, Stream.concat(Stream.of(middleware),
-            AccessChange.items(labels.getOrDefault(key, "")).stream().filter(other -> !isFallback(other, labels))).distinct().collect(Collectors.joining(",")));
+        added.put(
+            key,
+            Stream.concat(
+                    Stream.of(middleware),
+                    AccessChange.items(labels.getOrDefault(key, "")).stream()
+                        .filter(other -> !isFallback(other, labels)))
+                .distinct()
+                .collect(Collectors.joining(",")));
       }
     }
     return added;
   }
 
   private static boolean isFallback(String middleware, Map<String, String> labels) {
-    return IF_AVAILABLE.equals(labels.get(LABEL)) && labels.containsKey(MIDDLEWARES + middleware + ".basicauth.users");
+    return IF_AVAILABLE.equals(labels.get(LABEL))
+        && labels.containsKey(MIDDLEWARES + middleware + ".basicauth.users");
   }
 
   private static Optional<String> value(ComposeFile file, VariableName name) {
@@ -113,7 +153,10 @@ public final class LoginLabels {
   }
 
   public static LoginRoute route(StackName stack, Map<String, String> labels) {
-    return new LoginRoute(stack, AccessChange.items(labels.getOrDefault(EXEMPT, "")).stream().map(ExemptPath::new).toList(), Boolean.parseBoolean(labels.get(HEADER)));
+    return new LoginRoute(
+        stack,
+        AccessChange.items(labels.getOrDefault(EXEMPT, "")).stream().map(ExemptPath::new).toList(),
+        Boolean.parseBoolean(labels.get(HEADER)));
   }
 
   private static boolean hasLogin(ComposeService service) {
@@ -127,11 +170,18 @@ public final class LoginLabels {
 
   /** Returns the services that are behind the login. */
   public static List<ComposeService> services(RenderedStack stack) {
-    return isUsed(stack) ? ComposeYaml.services(stack).filter(it -> hasLogin(it) && TraefikLabels.isEnabled(it.metadata().deployLabels())).toList() : List.of();
+    return isUsed(stack)
+        ? ComposeYaml.services(stack)
+            .filter(it -> hasLogin(it) && TraefikLabels.isEnabled(it.metadata().deployLabels()))
+            .toList()
+        : List.of();
   }
 
   /** Returns the host names that are behind the login. */
   public static List<String> hosts(RenderedStack stack) {
-    return services(stack).stream().flatMap(service -> TraefikLabels.hosts(service.metadata().deployLabels()).stream()).distinct().toList();
+    return services(stack).stream()
+        .flatMap(service -> TraefikLabels.hosts(service.metadata().deployLabels()).stream())
+        .distinct()
+        .toList();
   }
 }

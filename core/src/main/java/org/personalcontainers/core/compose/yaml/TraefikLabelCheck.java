@@ -1,6 +1,5 @@
 package org.personalcontainers.core.compose.yaml;
 
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.spec.InternalIngress;
 
 /**
@@ -16,7 +16,7 @@ import org.personalcontainers.core.spec.InternalIngress;
  * They are only warnings, because the user may run a different Traefik.
  */
 record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
-  
+
   private static final String ROUTERS = "traefik.http.routers.";
   private static final String SERVER = ".loadbalancer.server.";
   private static final String ENTRY_POINT = "websecure";
@@ -132,7 +132,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
       diagnostics.warn(
           networks.orElse(service),
           "Traefik in the core stack can reach only services in the networks proxy_isolated and proxy_traefik",
-"add networks: [default, proxy_isolated] to the service, and networks: {proxy_isolated: {external: true}} at the top level");
+          "add networks: [default, proxy_isolated] to the service, and networks: {proxy_isolated: {external: true}} at the top level");
     }
   }
 

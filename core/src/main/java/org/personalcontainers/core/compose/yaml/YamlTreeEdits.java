@@ -1,18 +1,18 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.util.Collection;
-import org.personalcontainers.core.compose.ServiceName;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -83,17 +83,29 @@ final class YamlTreeEdits {
   }
 
   /** Removes labels of a service, and adds or replaces others. */
-static Mapping withDeployLabels(Mapping document, ServiceName service, Collection<String> removed, Map<String, String> added) {
-  return updateService(document, service.value(), it -> update(it, "deploy", deploy -> {
-    Mapping rest = deploy;
-    for (String name : Stream.concat(removed.stream(), added.keySet().stream()).toList()) {
-      rest = withoutSetting(rest, "labels", name);
-    }
-    return withSettings(rest, "labels", new TreeMap<>(added));
-  }));
-}
+  static Mapping withDeployLabels(
+      Mapping document,
+      ServiceName service,
+      Collection<String> removed,
+      Map<String, String> added) {
+    return updateService(
+        document,
+        service.value(),
+        it ->
+            update(
+                it,
+                "deploy",
+                deploy -> {
+                  Mapping rest = deploy;
+                  for (String name :
+                      Stream.concat(removed.stream(), added.keySet().stream()).toList()) {
+                    rest = withoutSetting(rest, "labels", name);
+                  }
+                  return withSettings(rest, "labels", new TreeMap<>(added));
+                }));
+  }
 
-/** Transforms each service of a document. The function gets it as a node and as a mapping. */
+  /** Transforms each service of a document. The function gets it as a node and as a mapping. */
   static Mapping mapServices(Mapping document, BiFunction<ComposeNode, Mapping, Mapping> change) {
     Optional<Mapping> services = child(document, "services");
     if (services.isEmpty()) {

@@ -50,7 +50,9 @@ public record MaintenanceService(ApiContext context, NodeName self, FindingSourc
       List.of(
           FindingCode.FAILOVER_NOT_READY,
           FindingCode.MAINTENANCE_WINDOW_MISSED,
-          FindingCode.SHARE_UNAVAILABLE);
+          FindingCode.SHARE_UNAVAILABLE,
+          FindingCode.SOURCE_POLL_FAILED,
+          FindingCode.SOURCE_NOT_DEPLOYED);
 
   /** Checks the health of the cluster. */
   @FunctionalInterface

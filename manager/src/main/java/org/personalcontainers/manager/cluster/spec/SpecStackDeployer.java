@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.cluster.spec;
 
-import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -17,6 +15,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
@@ -33,6 +32,7 @@ import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -44,6 +44,7 @@ import org.personalcontainers.manager.workload.check.TraefikNameCheck;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.deploy.DeployRequestParser;
+import org.personalcontainers.manager.workload.deploy.StackEdit;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -142,24 +143,41 @@ public record SpecStackDeployer(
                 .deploy(runningIngress(state), state, "tracing stack"));
   }
 
-  /** On the leader, redeploys an ingress that lacks the network of a stack. A failed attempt is not repeated. */
-public static void enlargeIngressPool(ApiContext context) throws InterruptedException {
-  StateChangeRequest change = state -> of(context, Collections.emptySortedMap(), new Attribution("cluster", context.clock().instant()))
-      .deploy(ingressToEnlarge(state.stacks()), state, "more app networks");
-  if (context.cluster().lastPass().filter(pass -> !ingressToEnlarge(pass.input().stacks()).isEmpty()).isPresent()
-      && change.apply(context.state()) instanceof Proposal.Accepted result
-      && ingressToEnlarge(result.state().stacks()).isEmpty()) {
-    context.changeReadingStore(change);
+  /**
+   * On the leader, redeploys an ingress that lacks the network of a stack. A failed attempt is not
+   * repeated.
+   */
+  public static void enlargeIngressPool(ApiContext context) throws InterruptedException {
+    StateChangeRequest change =
+        state ->
+            of(
+                    context,
+                    Collections.emptySortedMap(),
+                    new Attribution("cluster", context.clock().instant()))
+                .deploy(ingressToEnlarge(state.stacks()), state, "more app networks");
+    if (context
+            .cluster()
+            .lastPass()
+            .filter(pass -> !ingressToEnlarge(pass.input().stacks()).isEmpty())
+            .isPresent()
+        && change.apply(context.state()) instanceof Proposal.Accepted result
+        && ingressToEnlarge(result.state().stacks()).isEmpty()) {
+      context.changeReadingStore(change);
+    }
   }
-}
 
-private static List<StackName> ingressToEnlarge(SortedMap<StackName, DesiredStack> stacks) {
-  return IngressNetworks.runningIngress(stacks)
-      .filter(name -> stacks.get(name) instanceof DesiredStack.Running run && run.rollback().isEmpty() && run.ingressNetwork().orElse(0) < IngressNetworks.highestInUse(stacks))
-      .stream().toList();
-}
+  private static List<StackName> ingressToEnlarge(SortedMap<StackName, DesiredStack> stacks) {
+    return IngressNetworks.runningIngress(stacks)
+        .filter(
+            name ->
+                stacks.get(name) instanceof DesiredStack.Running run
+                    && run.rollback().isEmpty()
+                    && run.ingressNetwork().orElse(0) < IngressNetworks.highestInUse(stacks))
+        .stream()
+        .toList();
+  }
 
-private static List<StackName> runningIngress(ClusterState state) {
+  private static List<StackName> runningIngress(ClusterState state) {
     return state.stacks().get(StackCatalogue.CORE_STACK) instanceof DesiredStack.Running
         ? List.of(StackCatalogue.CORE_STACK)
         : List.of();
@@ -239,7 +257,8 @@ private static List<StackName> runningIngress(ClusterState state) {
               .filter(
                   last ->
                       !run.settings().equals(specSettings.content())
-                          || last.hasOutdatedVariables(state.spec(), state.stacks(), name) || last.lacksIngressNetworks(name, state.stacks()))
+                          || last.hasOutdatedVariables(state.spec(), state.stacks(), name)
+                          || last.lacksIngressNetworks(name, state.stacks()))
               .flatMap(
                   last ->
                       prepare(
@@ -296,7 +315,13 @@ private static List<StackName> runningIngress(ClusterState state) {
                   specSettings,
                   before,
                   VolumePlacement.fromRecords(planningInput.apply(state), repository, volumes))
-              .parse(request, state.spec(), attribution);
+              .parse(
+                  request,
+                  state.spec(),
+                  attribution,
+                  before
+                      .filter(last -> last.lacksIngressNetworks(name, stacks))
+                      .map(_ -> new StackEdit(repository, name, before, 0)));
       StackRevision revision =
           parsed
               .revision()

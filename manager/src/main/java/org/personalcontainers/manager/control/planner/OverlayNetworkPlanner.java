@@ -1,21 +1,24 @@
 package org.personalcontainers.manager.control.planner;
 
-import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.Optional;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.plan.ResourcePlanner;
+import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.step.SwarmStep;
 
-/** Creates the overlay networks in the spec, and the pool of the ingress. Other networks are never changed. */
+/**
+ * Creates the overlay networks in the spec, and the pool of the ingress. Other networks are never
+ * changed.
+ */
 final class OverlayNetworkPlanner implements ResourcePlanner {
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
@@ -30,37 +33,57 @@ final class OverlayNetworkPlanner implements ResourcePlanner {
       }
     }
     input.stacks().entrySet().stream()
-  .flatMap(stack -> IngressNetworks.usedBy(stack.getKey(), stack.getValue()).stream())
-  .distinct()
-  .filter(number -> !view.cluster().networks().containsKey(IngressNetworks.name(number)))
-  .forEach(number -> poolNetwork(number, input.spec(), view).ifPresent(network -> compare(view, network, builder)));
-for (NetworkName name : view.cluster().networks().keySet()) {
-      if (!input.spec().networks().containsKey(name) && !belongsToStack(name, view) && IngressNetworks.number(name.value()).isEmpty()) {
+        .flatMap(stack -> IngressNetworks.usedBy(stack.getKey(), stack.getValue()).stream())
+        .distinct()
+        .filter(number -> !view.cluster().networks().containsKey(IngressNetworks.name(number)))
+        .forEach(
+            number ->
+                poolNetwork(number, input.spec(), view)
+                    .ifPresent(network -> compare(view, network, builder)));
+    for (NetworkName name : view.cluster().networks().keySet()) {
+      if (!input.spec().networks().containsKey(name)
+          && !belongsToStack(name, view)
+          && IngressNetworks.number(name.value()).isEmpty()) {
         builder.addWaiting(PlanSubject.Kind.NETWORK.named(name), new Reason.Unmanaged());
       }
     }
   }
 
-  /** The pool follows the shared ingress network. If that has left its default range, Docker chooses the subnets. */
-private static Optional<NetworkSpec.Overlay> poolNetwork(int number, ClusterSpec spec, SwarmView view) {
-  if (!(view.cluster().networks().get(new NetworkName(IngressNetworks.SHARED)) instanceof SwarmNetwork.Overlay shared)) {
-    return Optional.empty();
+  /**
+   * The pool follows the shared ingress network. If that has left its default range, Docker chooses
+   * the subnets.
+   */
+  private static Optional<NetworkSpec.Overlay> poolNetwork(
+      int number, ClusterSpec spec, SwarmView view) {
+    if (!(view.cluster().networks().get(new NetworkName(IngressNetworks.SHARED))
+        instanceof SwarmNetwork.Overlay shared)) {
+      return Optional.empty();
+    }
+    Optional<Subnet> subnet =
+        Optional.of(IngressNetworks.preferredSubnet(number))
+            .filter(_ -> shared.subnet().equals(Optional.of(NetworkSpec.INGRESS_SUBNET)))
+            .filter(it -> subnetConflict(view, it).isEmpty() && !isUsedInSpec(it, spec));
+    return Optional.of(
+        new NetworkSpec.Overlay(
+            IngressNetworks.name(number),
+            subnet,
+            false,
+            shared.encrypted() ? NetworkSpec.Encryption.ON : NetworkSpec.Encryption.OFF));
   }
-  Optional<Subnet> subnet = Optional.of(IngressNetworks.preferredSubnet(number))
-      .filter(_ -> shared.subnet().equals(Optional.of(NetworkSpec.INGRESS_SUBNET)))
-      .filter(it -> subnetConflict(view, it).isEmpty() && !isUsedInSpec(it, spec));
-  return Optional.of(new NetworkSpec.Overlay(IngressNetworks.name(number), subnet, false, shared.encrypted() ? NetworkSpec.Encryption.ON : NetworkSpec.Encryption.OFF));
-}
 
-private static boolean isUsedInSpec(Subnet subnet, ClusterSpec spec) {
-  return spec.nodes().values().stream().anyMatch(node -> subnet.contains(node.address()))
-      || spec.networks().values().stream().anyMatch(network -> switch (network) {
-        case NetworkSpec.Overlay overlay -> overlay.subnet().filter(subnet::overlaps).isPresent();
-        case NetworkSpec.Macvlan macvlan -> subnet.overlaps(macvlan.subnet());
-      });
-}
+  private static boolean isUsedInSpec(Subnet subnet, ClusterSpec spec) {
+    return spec.nodes().values().stream().anyMatch(node -> subnet.contains(node.address()))
+        || spec.networks().values().stream()
+            .anyMatch(
+                network ->
+                    switch (network) {
+                      case NetworkSpec.Overlay overlay ->
+                          overlay.subnet().filter(subnet::overlaps).isPresent();
+                      case NetworkSpec.Macvlan macvlan -> subnet.overlaps(macvlan.subnet());
+                    });
+  }
 
-/** A stack's own networks are removed with the stack. */
+  /** A stack's own networks are removed with the stack. */
   private static boolean belongsToStack(NetworkName name, SwarmView view) {
     return view.cluster().stacks().ifKnown().stream()
         .flatMap(stacks -> stacks.keySet().stream())

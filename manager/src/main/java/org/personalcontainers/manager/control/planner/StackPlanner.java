@@ -138,8 +138,9 @@ final class StackPlanner implements ResourcePlanner {
     }
     Optional<Reason> blocker =
         (actual.isEmpty()
-            ? prerequisites.blocker()
-            : actual.flatMap(stack -> rolledBack(name, desired, stack))).or(() -> prerequisites.ingressBlocker(name, desired));
+                ? prerequisites.blocker()
+                : actual.flatMap(stack -> rolledBack(name, desired, stack)))
+            .or(() -> prerequisites.ingressBlocker(name, desired));
     SortedSet<ServiceName> deferred = StartOrder.of(desired, actual).deferred();
     if (blocker.isPresent()) {
       builder.addWaiting(subject(name), blocker.get());

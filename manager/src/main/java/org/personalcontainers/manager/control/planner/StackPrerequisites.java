@@ -1,21 +1,21 @@
 package org.personalcontainers.manager.control.planner;
 
-import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.compose.IngressNetworks;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.compose.HealthGate;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkSpec;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
@@ -34,29 +34,46 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker, PlanningInpu
         view,
         missingNetwork(view, input)
             .or(() -> missingVolumes(view, input))
-            .map(Reason.Prerequisite::new), input);}
-
-/** Returns why the stack cannot use its network from the pool yet. An update waits too, or it would lose its route. */
-Optional<Reason> ingressBlocker(StackName name, DesiredStack.Running desired) {
-  return IngressNetworks.usedBy(name, desired).stream()
-      .map(IngressNetworks::name)
-      .filter(network -> !view.cluster().networks().containsKey(network))
-      .findFirst()
-      .map(network -> "network " + network + " to be created")
-      .or(() -> IngressNetworks.runningIngress(input.stacks())
-          .filter(ingress -> !ingress.equals(name))
-          .flatMap(ingress -> desired.ingressNetwork().flatMap(number -> missingAttachment(ingress, number))))
-      .map(Reason.Prerequisite::new);
-}
-
-private Optional<String> missingAttachment(StackName ingress, int number) {
-  if (IngressNetworks.attached(input.stacks()).orElse(0) < number) {
-    return Optional.of("stack %s to join network %s".formatted(ingress, IngressNetworks.name(number)));
+            .map(Reason.Prerequisite::new),
+        input);
   }
-  boolean isUpdating = input.stacks().get(ingress) instanceof DesiredStack.Running run
-      && run.gate().filter(gate -> gate.status() == HealthGate.Status.PENDING && gate.fallback().isPresent()).isPresent();
-  return Optional.of("the update of stack " + ingress + " to finish").filter(_ -> isUpdating);
-}
+
+  /**
+   * Returns why the stack cannot use its network from the pool yet. An update waits too, or it
+   * would lose its route.
+   */
+  Optional<Reason> ingressBlocker(StackName name, DesiredStack.Running desired) {
+    return IngressNetworks.usedBy(name, desired).stream()
+        .map(IngressNetworks::name)
+        .filter(network -> !view.cluster().networks().containsKey(network))
+        .findFirst()
+        .map(network -> "network " + network + " to be created")
+        .or(
+            () ->
+                IngressNetworks.runningIngress(input.stacks())
+                    .filter(ingress -> !ingress.equals(name))
+                    .flatMap(
+                        ingress ->
+                            desired
+                                .ingressNetwork()
+                                .flatMap(number -> missingAttachment(ingress, number))))
+        .map(Reason.Prerequisite::new);
+  }
+
+  private Optional<String> missingAttachment(StackName ingress, int number) {
+    if (IngressNetworks.attached(input.stacks()).orElse(0) < number) {
+      return Optional.of(
+          "stack %s to join network %s".formatted(ingress, IngressNetworks.name(number)));
+    }
+    boolean isUpdating =
+        input.stacks().get(ingress) instanceof DesiredStack.Running run
+            && run.gate()
+                .filter(
+                    gate ->
+                        gate.status() == HealthGate.Status.PENDING && gate.fallback().isPresent())
+                .isPresent();
+    return Optional.of("the update of stack " + ingress + " to finish").filter(_ -> isUpdating);
+  }
 
   /**
    * Chooses the deploying manager among those with the same swarm view. Managers that have all

@@ -32,6 +32,11 @@ public interface RequestContext {
     return query(parameter).orElse(false);
   }
 
+  /** Returns the cause of a deployment for the history, if it is not a user's command. */
+  default Optional<String> cause() {
+    return Optional.empty();
+  }
+
   default boolean isDryRun() {
     return isSet(ApiParameters.DRY_RUN);
   }

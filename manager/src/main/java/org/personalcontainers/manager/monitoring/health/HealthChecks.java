@@ -50,6 +50,7 @@ final class HealthChecks {
           DatabaseHealthCheck::addConsequences,
           new FailoverHealthCheck(),
           new JobHealthCheck(),
+          new SourceHealthCheck(),
           new CertificateHealthCheck(),
           new IngressHealthCheck(),
           new RequestPathHealthCheck(),

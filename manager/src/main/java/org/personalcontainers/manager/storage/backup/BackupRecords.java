@@ -53,6 +53,7 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
           "user",
           "secret",
           "registry",
+          "source",
           "certificate",
           "acme-account",
           "catalogue",

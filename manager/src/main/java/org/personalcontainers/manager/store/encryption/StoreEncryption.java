@@ -57,6 +57,7 @@ public final class StoreEncryption implements EncryptionKeyHolder {
           "backup",
           "secret",
           "registry",
+          "source",
           "certificate",
           "certificate-order",
           "ui-route",

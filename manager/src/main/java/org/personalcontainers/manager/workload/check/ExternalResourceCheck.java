@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.compose.ExternalResource.Kind;
+import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import org.personalcontainers.core.compose.yaml.ExternalReferences.Reference;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SpellingSuggester;
@@ -93,8 +94,11 @@ public record ExternalResourceCheck(ApiContext context) {
     String remedy =
         switch (resource.kind()) {
           case NETWORK ->
-              "create it, add \"%s: {}\" under networks: in cluster.yml: pcctl cluster edit"
-                  .formatted(name);
+              ComposePrivileges.providerOf(name)
+                  .map(stack -> "create it, first deploy or start stack " + stack)
+                  .orElse(
+                      "create it, add \"%s: {}\" under networks: in cluster.yml: pcctl cluster edit"
+                          .formatted(name));
           case SECRET -> "create it, run: pcctl secret set " + name;
           case CONFIG ->
               "create it, replace external with file: ./FILE, or run on a manager node: docker"

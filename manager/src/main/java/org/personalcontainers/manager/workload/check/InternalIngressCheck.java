@@ -1,19 +1,19 @@
 package org.personalcontainers.manager.workload.check;
 
-import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.compose.yaml.LoginLabels;
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;
@@ -103,15 +103,27 @@ public record InternalIngressCheck(IngressSpec ingress) {
 
   private static Optional<Mismatch> mismatch(
       PlanningInput input, StackName name, StackRevision revision) {
-    if (StackCatalogue.INGRESS_STACKS.contains(name) && IngressNetworks.attached(input.stacks()).orElse(0) < IngressNetworks.highestInUse(input.stacks())) {
-  return Optional.of(new Mismatch(name, true, "it lacks the networks of isolated stacks, which wait for it",
-      "deploy it again; the service that receives the requests needs the container label " + IngressSpec.LABEL));
-}
-Optional<ApiError> noLogin = LoginCheck.obstacle(input.spec(), input.stacks()).filter(_ -> LoginLabels.isUsed(revision.stack()));
-if (noLogin.isPresent()) {
-  return noLogin.map(it -> new Mismatch(name, false, "nobody can open it, because " + it.message(), it.remedy()));
-}
-if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
+    if (StackCatalogue.INGRESS_STACKS.contains(name)
+        && IngressNetworks.attached(input.stacks()).orElse(0)
+            < IngressNetworks.highestInUse(input.stacks())) {
+      return Optional.of(
+          new Mismatch(
+              name,
+              true,
+              "it lacks the networks of isolated stacks, which wait for it",
+              "deploy it again; the service that receives the requests needs the container label "
+                  + IngressSpec.LABEL));
+    }
+    Optional<ApiError> noLogin =
+        LoginCheck.obstacle(input.spec(), input.stacks())
+            .filter(_ -> LoginLabels.isUsed(revision.stack()));
+    if (noLogin.isPresent()) {
+      return noLogin.map(
+          it ->
+              new Mismatch(
+                  name, false, "no user can open it, because " + it.message(), it.remedy()));
+    }
+    if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
       String source = StackCatalogue.contains(revision.file()) ? revision.file() : "FILE";
       return Optional.of(
           new Mismatch(

@@ -1,39 +1,50 @@
 package org.personalcontainers.manager.workload.check;
 
-import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.yaml.NetworkAttachments;
-import java.util.SortedMap;
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.util.ArrayList;
-import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.spec.StackName;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.workload.stack.StackRevision;
-/** Tells the user how a deployment changes the connections between stacks. */
+
+/** Reports how a deployment changes the connections between stacks. */
 public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredStack> desired) {
   public List<String> of(Optional<StackRevision> before, StackRevision next) {
     List<String> warnings = new ArrayList<>();
-    if (before.filter(next::hasSameContent).isPresent() || StackCatalogue.INGRESS_STACKS.contains(stack)) {
+    if (before.filter(next::hasSameContent).isPresent()
+        || StackCatalogue.INGRESS_STACKS.contains(stack)) {
       return warnings;
     }
     boolean isShared = isOnSharedNetwork(next);
     if (!isShared && before.filter(IsolationWarnings::isOnSharedNetwork).isPresent()) {
-      warnings.add("the stack leaves the shared network proxy_traefik, and can no longer connect to the stacks there or be reached by them; to stay on it, deploy with --network proxy_traefik");
+      warnings.add(
+          "the stack leaves the shared network proxy_traefik, and can no longer connect to the stacks there or be reached by them; to stay on it, deploy with --network proxy_traefik");
     }
     if (isShared && !next.text().contains(IngressNetworks.SHARED)) {
-      warnings.add("the stack is not isolated: --network or its label prometheus.io/scrape puts it on the shared network proxy_traefik");
+      warnings.add(
+          "the stack is not isolated: --network or its label prometheus.io/scrape puts it on the shared network proxy_traefik");
     }
     int number = NetworkAttachments.poolNumber(stack, next.stack()).orElse(0);
     if (IngressNetworks.attached(desired).filter(size -> size < number).isPresent()) {
-      warnings.add("the ingress has no free network for this stack, so it first restarts with more networks; each node in turn serves no requests during its restart");
+      warnings.add(
+          "the ingress has no free network for this stack, so it first restarts with more networks; each node in turn serves no requests during its restart");
     }
     return warnings;
   }
 
   private static boolean isOnSharedNetwork(StackRevision revision) {
     return revision.stack().compose().contains(IngressNetworks.SHARED)
-        && ComposeYaml.parse(revision.stack()).filter(file -> file.services().values().stream().anyMatch(service -> NetworkAttachments.isOnSharedIngressNetwork(file, service))).isPresent();
+        && ComposeYaml.parse(revision.stack())
+            .filter(
+                file ->
+                    file.services().values().stream()
+                        .anyMatch(
+                            service -> NetworkAttachments.isOnSharedIngressNetwork(file, service)))
+            .isPresent();
   }
 }

@@ -1,51 +1,71 @@
 package org.personalcontainers.manager.workload.check;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.personalcontainers.manager.control.reconciler.ClusterState;
-import org.personalcontainers.core.compose.HostAccess;
-import java.util.List;
-import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.manager.workload.stack.StackRevision;
-import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.cert.TraefikHostNames;
-import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.spec.StackName;
-import java.util.Locale;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.AccessChange;
-import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.compose.yaml.NetworkAttachments;
-import org.personalcontainers.core.compose.yaml.LoginLabels;
+import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.ExternalResource;
+import org.personalcontainers.core.compose.HostAccess;
+import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.ExternalReferences;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.IngressSpec;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiException;
-import java.util.Optional;
-import java.util.Map;
+import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevision;
+
 /** Checks that the cluster's login can protect the routes of a stack. */
 public record LoginCheck(ClusterState state, StackName name) {
   /** Returns why the cluster cannot serve its login. */
   public static Optional<ApiError> obstacle(ClusterSpec spec, Map<StackName, DesiredStack> stacks) {
-    if (stacks.get(StackCatalogue.HAPROXY_STACK) instanceof DesiredStack.Running) {
-      return Optional.of(ApiError.of(ErrorCode.UNPROCESSABLE, "HAProxy cannot enforce the cluster's login", "switch to the core stack, or deploy with --auth none and use basic authentication"));
+    if (stacks.get(StackCatalogue.HAPROXY_STACK) instanceof DesiredStack.Running
+        || (IngressNetworks.runningIngress(stacks).isEmpty()
+            && spec.stacks().containsKey(StackCatalogue.HAPROXY_STACK))) {
+      return Optional.of(
+          ApiError.of(
+              ErrorCode.UNPROCESSABLE,
+              "HAProxy cannot enforce the cluster's login",
+              "switch to the core stack, or deploy with --auth none and use basic authentication"));
     }
-    return Optional.of(ApiError.of(ErrorCode.UNPROCESSABLE, "the cluster's login needs the web UI behind the ingress", "set ingress.domain, and set ingress.ui to public or internal: pcctl cluster edit"))
+    return Optional.of(
+            ApiError.of(
+                ErrorCode.UNPROCESSABLE,
+                "the cluster's login needs the web UI behind the ingress",
+                "set ingress.domain, and set ingress.ui to public or internal: pcctl cluster edit"))
         .filter(_ -> spec.ingress().uiHost().isEmpty());
   }
 
   /** Returns a warning for each way around the login, and throws if the cluster cannot serve it. */
   public List<String> validate(StackRevision revision) {
     List<ComposeService> services = LoginLabels.services(revision.stack());
-    String requested = revision.values().find(VariableName.LOGIN).map(VariableValue::reveal).orElse("");
+    String requested =
+        revision.values().find(VariableName.LOGIN).map(VariableValue::reveal).orElse("");
     if (services.isEmpty()) {
-      return requested.equals(AccessChange.CLUSTER) ? List.of("--auth cluster protects nothing, because the stack has no route; add one with --domain") : List.of();
+      return requested.equals(AccessChange.CLUSTER)
+          ? List.of(
+              "--auth cluster protects nothing, because the stack has no route; add one with --domain")
+          : List.of();
     }
     Optional<ApiError> obstacle = obstacle(state.spec(), state.stacks());
     if (obstacle.isPresent()) {
@@ -53,12 +73,21 @@ public record LoginCheck(ClusterState state, StackName name) {
     }
     ComposeFile file = revision.renderedServices().file();
     List<String> warnings = new ArrayList<>();
-    services.forEach(service -> bypasses(file, service).forEach(way -> warnings.add("service %s can be reached without the login %s".formatted(service.name(), way))));
+    services.forEach(
+        service ->
+            bypasses(file, service)
+                .forEach(
+                    way ->
+                        warnings.add(
+                            "service %s can be reached without the login %s"
+                                .formatted(service.name(), way))));
     if (requested.equals(AccessChange.NONE)) {
       warnings.add("the login stays on, because the file has the label " + LoginLabels.LABEL);
     }
-    if (state.spec().ingress().ui() == IngressSpec.Ui.INTERNAL && !TraefikHostNames.publicNames(file).isEmpty()) {
-      warnings.add("users can log in only where they reach the internal entry point, because ingress.ui is internal");
+    if (state.spec().ingress().ui() == IngressSpec.Ui.INTERNAL
+        && !TraefikHostNames.publicNames(file).isEmpty()) {
+      warnings.add(
+          "users can log in only where they reach the internal entry point, because ingress.ui is internal");
     }
     return warnings;
   }
@@ -66,20 +95,60 @@ public record LoginCheck(ClusterState state, StackName name) {
   private List<String> bypasses(ComposeFile file, ComposeService service) {
     List<String> ways = new ArrayList<>();
     SortedMap<String, String> labels = service.metadata().deployLabels();
-    LoginLabels.route(name, labels).exempt().forEach(path -> ways.add("at " + path.value() + " and below; the app must protect that itself"));
-    service.resources().ports().forEach(port -> ways.add("on its published port " + port.published().orElse(port.target())));
-    service.resources().hostAccess().flatMap(HostAccess::lanAddress).ifPresent(address -> ways.add("at its LAN address " + address));
-    NetworkAttachments.sharedNetworks(file, service).forEach(network -> ways.add("from the network " + network));
-    if (labels.keySet().stream().anyMatch(label -> label.matches("(?i)traefik\\.(tcp|udp)\\.routers\\..*"))) {
+    LoginLabels.route(name, labels)
+        .exempt()
+        .forEach(
+            path ->
+                ways.add("at " + path.value() + " and below; the app must protect that itself"));
+    service
+        .resources()
+        .ports()
+        .forEach(
+            port -> ways.add("on its published port " + port.published().orElse(port.target())));
+    service
+        .resources()
+        .hostAccess()
+        .flatMap(HostAccess::lanAddress)
+        .ifPresent(address -> ways.add("at its LAN address " + address));
+    NetworkAttachments.sharedNetworks(file, service)
+        .forEach(network -> ways.add("from the network " + network));
+    if (labels.keySet().stream()
+        .anyMatch(label -> label.matches("(?i)traefik\\.(tcp|udp)\\.routers\\..*"))) {
       ways.add("through its TCP or UDP router");
     }
     return ways;
   }
 
+  /** Returns a warning for each network of a protected stack that the revision joins. */
+  public List<String> joinedNetworks(
+      List<ExternalReferences.Reference> externals, StackRepository repository) {
+    return externals.stream()
+        .map(ExternalReferences.Reference::resource)
+        .filter(it -> it.kind() == ExternalResource.Kind.NETWORK)
+        .flatMap(
+            network ->
+                ComposePrivileges.providerOf(network.name())
+                    .filter(
+                        other ->
+                            state.stacks().get(other) instanceof DesiredStack.Running run
+                                && repository
+                                    .rendered(other, run.content())
+                                    .filter(LoginLabels::isUsed)
+                                    .isPresent())
+                    .map(
+                        other ->
+                            "on network %s, this stack can reach stack %s without its login"
+                                .formatted(network.name(), other))
+                    .stream())
+        .toList();
+  }
+
   /** Returns a warning if a service loses the login, which a rollback can cause too. */
   public static Optional<String> removalWarning(RenderedStack before, RenderedStack next) {
     List<String> hosts = LoginLabels.hosts(before);
-    return hosts.stream().filter(host -> !LoginLabels.hosts(next).contains(host) && serves(next, host)).findFirst()
+    return hosts.stream()
+        .filter(host -> !LoginLabels.hosts(next).contains(host) && serves(next, host))
+        .findFirst()
         .map(host -> "this removes the cluster's login from " + host);
   }
 
@@ -87,17 +156,25 @@ public record LoginCheck(ClusterState state, StackName name) {
   static void requireOwnHosts(RenderedStack stack, Map<StackName, RenderedStack> others) {
     List<String> own = LoginLabels.hosts(stack);
     for (var other : others.entrySet()) {
-      Optional<String> shared = Stream.concat(
-          own.stream().filter(host -> serves(other.getValue(), host)),
-          LoginLabels.hosts(other.getValue()).stream().filter(host -> serves(stack, host))).findFirst();
+      Optional<String> shared =
+          Stream.concat(
+                  own.stream().filter(host -> serves(other.getValue(), host)),
+                  LoginLabels.hosts(other.getValue()).stream().filter(host -> serves(stack, host)))
+              .findFirst();
       if (shared.isPresent()) {
-        throw ApiException.conflict("stack \"%s\" also uses %s, and a host name with the cluster's login must belong to one stack".formatted(other.getKey(), shared.get()), "use another domain");
+        throw ApiException.conflict(
+            "stack \"%s\" also uses %s, and a host name with the cluster's login must belong to one stack"
+                .formatted(other.getKey(), shared.get()),
+            "use another domain");
       }
     }
   }
 
   private static boolean serves(RenderedStack stack, String host) {
     return stack.compose().toLowerCase(Locale.ROOT).contains(host)
-        && ComposeYaml.services(stack).map(service -> service.metadata().deployLabels()).filter(TraefikLabels::isEnabled).anyMatch(labels -> TraefikLabels.hosts(labels).contains(host));
+        && ComposeYaml.services(stack)
+            .map(service -> service.metadata().deployLabels())
+            .filter(TraefikLabels::isEnabled)
+            .anyMatch(labels -> TraefikLabels.hosts(labels).contains(host));
   }
 }

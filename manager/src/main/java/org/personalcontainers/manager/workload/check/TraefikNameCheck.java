@@ -55,7 +55,8 @@ public record TraefikNameCheck(
       throw conflictError(conflicts, suggestName(labelsByName(resolved.stack()).keySet()));
     }
     state.spec().ingress().uiHost().ifPresent(host -> checkUiHost(host, resolved.stack()));
-    new TraefikRuleCheck(others).check(resolved.stack(), ownRevisions); LoginCheck.requireOwnHosts(resolved.stack(), others);
+    new TraefikRuleCheck(others).check(resolved.stack(), ownRevisions);
+    LoginCheck.requireOwnHosts(resolved.stack(), others);
     return resolved;
   }
 

@@ -1,7 +1,5 @@
 package org.personalcontainers.manager.workload.deploy;
 
-import org.personalcontainers.core.compose.AccessChange;
-import org.personalcontainers.core.compose.VariableValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +10,8 @@ import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
+import org.personalcontainers.core.compose.AccessChange;
+import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -83,7 +83,8 @@ public record AppDeployment(ApiContext context, StackName name, AppChange change
     if (!current.logins().isEmpty()
         && app.web().isPresent()
         && app.logins().isEmpty()
-        && !change.open().orElse(false) && !change.access().flatMap(AccessChange::login).orElse(false)) {
+        && !change.open().orElse(false)
+        && !change.access().flatMap(AccessChange::login).orElse(false)) {
       throw ApiException.unprocessable(
           "app " + name + " currently requires a password, but --auth is missing",
           "use --auth %s to keep authentication, or --open to remove it%s"
@@ -137,7 +138,10 @@ public record AppDeployment(ApiContext context, StackName name, AppChange change
         new DeployStackRequest(
             AppComposeFile.fileName(app),
             AppComposeFile.render(app),
-            VariableValues.merge(change.access().map(AccessChange::toValues).orElse(VariableValues.NONE), app.environment().secretValues(change.variables())).byName(),
+            VariableValues.merge(
+                    change.access().map(AccessChange::toValues).orElse(VariableValues.NONE),
+                    app.environment().secretValues(change.variables()))
+                .byName(),
             true);
     return new PreparedDeployment(request, Optional.of(edit), notices);
   }

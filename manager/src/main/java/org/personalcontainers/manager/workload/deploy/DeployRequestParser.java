@@ -1,11 +1,5 @@
 package org.personalcontainers.manager.workload.deploy;
 
-import org.personalcontainers.manager.workload.check.LoginCheck;
-import org.personalcontainers.core.compose.yaml.LoginLabels;
-import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.compose.yaml.NetworkAttachments;
-import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +16,14 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -36,6 +32,8 @@ import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.ImportedImages;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
@@ -54,8 +52,10 @@ import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.encryption.StoreEncryption;
 import org.personalcontainers.manager.workload.check.FixedAddressCheck;
+import org.personalcontainers.manager.workload.check.LoginCheck;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.RequestFiles;
 import org.personalcontainers.manager.workload.stack.StackFileRepository;
@@ -108,7 +108,7 @@ public record DeployRequestParser(
   }
 
   /** With an edit, the local files come from its base revision instead of the request. */
-  Parsed parse(
+  public Parsed parse(
       DeployStackRequest request,
       ClusterSpec spec,
       Attribution attribution,
@@ -151,7 +151,9 @@ public record DeployRequestParser(
         VolumePlacement.Placed placed =
             placement.place(name, onNodes, previous, binds.withoutContent());
         yield new Parsed(
-            render(input.request(), withIngress(withLogin(placed.file(), spec)),
+            render(
+                input.request(),
+                withIngress(withLogin(placed.file(), spec)),
                 files,
                 VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
                 attribution,
@@ -177,21 +179,22 @@ public record DeployRequestParser(
   }
 
   private ComposeFile withLogin(ComposeFile file, ClusterSpec spec) {
-  boolean isAvailable = LoginCheck.obstacle(spec, placement.input().stacks()).isEmpty();
-  return FormValues.field("login", () -> LoginLabels.apply(file, name, isAvailable));
-}
-
-private ComposeFile withIngress(ComposeFile file) {
-  SortedMap<StackName, DesiredStack> stacks = placement.input().stacks();
-  if (StackCatalogue.INGRESS_STACKS.contains(name)) {
-    return FormValues.field(name.value(), () -> NetworkAttachments.withPool(file, stacks));
+    boolean isAvailable = LoginCheck.obstacle(spec, placement.input().stacks()).isEmpty();
+    return FormValues.field("login", () -> LoginLabels.apply(file, name, isAvailable));
   }
-  return NetworkAttachments.needsPoolNetwork(file)
-      ? NetworkAttachments.withPoolNetwork(file, new IngressNetworkAssignments(repository).choose(name, stacks))
-      : file;
-}
 
-private static List<ServicePort> ports(ComposeFile file) {
+  private ComposeFile withIngress(ComposeFile file) {
+    SortedMap<StackName, DesiredStack> stacks = placement.input().stacks();
+    if (StackCatalogue.INGRESS_STACKS.contains(name)) {
+      return FormValues.field(name.value(), () -> NetworkAttachments.withPool(file, stacks));
+    }
+    return NetworkAttachments.needsPoolNetwork(file)
+        ? NetworkAttachments.withPoolNetwork(
+            file, new IngressNetworkAssignments(repository).choose(name, stacks))
+        : file;
+  }
+
+  private static List<ServicePort> ports(ComposeFile file) {
     return file.services().values().stream()
         .flatMap(service -> service.resources().ports().stream())
         .toList();

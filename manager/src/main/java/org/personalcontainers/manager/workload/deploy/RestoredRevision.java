@@ -29,8 +29,12 @@ record RestoredRevision(
     Map<DocumentName, String> files,
     List<String> warnings) {
 
-  /** Unless a volume has moved, only warns if rendering fails, for example for lack of a file. */
-  static RestoredRevision of(ApiContext context, StackName name, StackRevision stored) {
+  /**
+   * If only values from cluster.yml have changed, only warns if rendering fails, for example for
+   * lack of a file.
+   */
+  static RestoredRevision of(ApiContext context, StackName name, StackRevision target) {
+    StackRevision stored = target.withLoginOf(new StackUpdater(context, name).effectiveRevision());
     ClusterState state = context.state();
     SpecStackSettings settings =
         stored
@@ -42,7 +46,11 @@ record RestoredRevision(
         !new VolumePins(repository.documents())
             .contradictedBy(name, stored.stack(), true)
             .isEmpty();
-    if (settings.equals(stored.specSettings()) && !hasMoved && !stored.lacksIngressNetworks(name, state.stacks())) {
+    boolean mustRender =
+        hasMoved
+            || !stored.values().equals(target.values())
+            || stored.lacksIngressNetworks(name, state.stacks());
+    if (settings.equals(stored.specSettings()) && !mustRender) {
       return new RestoredRevision(stored, false, Map.of(), List.of());
     }
     DeployRequestParser parser =
@@ -52,7 +60,7 @@ record RestoredRevision(
             settings,
             Optional.of(stored),
             VolumePlacement.of(context, _ -> false));
-    if (hasMoved) {
+    if (mustRender) {
       return render(parser, stored, true);
     }
     try {

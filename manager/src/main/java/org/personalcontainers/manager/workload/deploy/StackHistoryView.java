@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.workload.deploy;
 
-import org.personalcontainers.core.compose.yaml.LoginLabels;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.StackName;
@@ -74,7 +74,8 @@ public record StackHistoryView(ApiContext context, StackName name) {
         StackExtensions.notes(revision.text(), new VariableValues(masked)),
         RenderedServices.parse(revision.stack().compose())
             .map(it -> StackUrls.ports(it.file()))
-            .orElse(List.of()), LoginLabels.hosts(revision.stack()));
+            .orElse(List.of()),
+        LoginLabels.hosts(revision.stack()));
   }
 
   /** Returns the status of the current revision, and of the running one if it is another. */

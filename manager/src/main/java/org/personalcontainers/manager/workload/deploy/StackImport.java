@@ -41,6 +41,7 @@ import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.check.HostAccessCheck;
+import org.personalcontainers.manager.workload.check.LoginCheck;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
@@ -84,6 +85,7 @@ public record StackImport(
         manifest
             .revision()
             .flatMap(number -> saved.find(original, number))
+            .map(it -> it.withLoginOf(new StackUpdater(context, name).currentRevision()))
             .orElseThrow(
                 () ->
                     ApiException.unprocessable(
@@ -98,11 +100,7 @@ public record StackImport(
       warnings.add("the constraints of stack %s now name other nodes: %s".formatted(name, nodes));
     }
     if (isCopy) {
-      text =
-          text.replaceAll("(?m)^" + StackIsolation.KEY + ":.*", "").stripTrailing()
-              + "\n"
-              + StackIsolation.KEY
-              + ": true\n";
+      text = isolated(text);
     }
     ClusterState state = context.state();
     SpecStackSettings settings = SpecStackSettings.of(state.spec(), name);
@@ -139,7 +137,18 @@ public record StackImport(
     StackRevisionRetention.of(context, state, name).checkQuota(revision);
     new HostAccessCheck(context, name, revision.stack()).requireUnusedAddresses();
     updater.resolveSecrets(repository, revision);
+    updater
+        .currentRevision()
+        .flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack()))
+        .ifPresent(warnings::add);
     return new StackImport(context, name, revision, parsed.files(), secrets, warnings);
+  }
+
+  private static String isolated(String text) {
+    return text.replaceAll("(?m)^" + StackIsolation.KEY + ":.*", "").stripTrailing()
+        + "\n"
+        + StackIsolation.KEY
+        + ": true\n";
   }
 
   private static boolean hasSameOwner(

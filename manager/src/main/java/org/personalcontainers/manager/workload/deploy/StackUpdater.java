@@ -1,8 +1,5 @@
 package org.personalcontainers.manager.workload.deploy;
 
-import org.personalcontainers.manager.workload.check.LoginCheck;
-import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
-import org.personalcontainers.manager.workload.check.IsolationWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +34,7 @@ import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StorageChoices;
+import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
@@ -46,6 +44,7 @@ import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.SourceName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.manager.access.Caller;
@@ -62,6 +61,8 @@ import org.personalcontainers.manager.workload.check.ExternalResourceCheck;
 import org.personalcontainers.manager.workload.check.HostAccessCheck;
 import org.personalcontainers.manager.workload.check.IngressStackCheck;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.IsolationWarnings;
+import org.personalcontainers.manager.workload.check.LoginCheck;
 import org.personalcontainers.manager.workload.check.NetworkChangeWarnings;
 import org.personalcontainers.manager.workload.check.PublishedPortCheck;
 import org.personalcontainers.manager.workload.check.RetainedDataWarnings;
@@ -73,8 +74,10 @@ import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.DeploymentSummarizer;
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.stack.ManualScale;
 import org.personalcontainers.manager.workload.stack.MountStorageView;
+import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackFileWriter;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
@@ -104,21 +107,29 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       throws InterruptedException {
     context.lastPass();
     DeployRequestParser.Parsed parsed =
-        parser(request)
+        parser(request, apiRequest)
             .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
     try {
-  return deploy(request, parsed, edit, setsEmail, check, apiRequest);
-} catch (ApiException e) {
-  if (new IngressNetworkAssignments(StackRepository.of(context)).isTaken(name, parsed.revision().stack())) {
-    // This ends, because another stack has taken a network before each repetition.
-    return deploy(request, edit, setsEmail, check, apiRequest);
+      return deploy(request, parsed, edit, setsEmail, check, apiRequest);
+    } catch (ApiException e) {
+      if (new IngressNetworkAssignments(StackRepository.of(context))
+          .isTaken(name, parsed.revision().stack())) {
+        // This ends, because another stack has taken a network before each repetition.
+        return deploy(request, edit, setsEmail, check, apiRequest);
+      }
+      throw e;
+    }
   }
-  throw e;
-}
-}
 
-private DeployStackResult deploy(DeployStackRequest request, DeployRequestParser.Parsed parsed, Optional<StackEdit> edit, boolean setsEmail, Consumer<StackRevision> check, RequestContext apiRequest) throws InterruptedException {
-StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
+  private DeployStackResult deploy(
+      DeployStackRequest request,
+      DeployRequestParser.Parsed parsed,
+      Optional<StackEdit> edit,
+      boolean setsEmail,
+      Consumer<StackRevision> check,
+      RequestContext apiRequest)
+      throws InterruptedException {
+    StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = warnings(request, parsed, setsEmail, apiRequest);
     // The file of an app is generated, so it has the updated image unless the user named another.
     Map<ServiceName, ServiceOverride> updated =
@@ -134,7 +145,8 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
     StackRevision revision =
         edit.map(base -> base.complete(parsed.revision()))
             .orElse(parsed.revision())
-            .withOverrides(updated);
+            .withOverrides(updated)
+            .withCause(apiRequest.cause().orElse(parsed.revision().cause()));
     // The check can contact a registry that the file names, so the file is authorized first.
     validate(revision, apiRequest);
     PublishedPortCheck.validate(
@@ -175,8 +187,14 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
     warnings.addAll(
         new InternalIngressCheck(context.state().spec().ingress())
             .validate(name, parsed.revision()));
-    warnings.addAll(new LoginCheck(context.state(), name).validate(parsed.revision())); warnings.addAll(haproxyWarnings(parsed.revision()));
-    warnings.addAll(networkWarnings(parsed.revision())); warnings.addAll(new IsolationWarnings(name, context.state().stacks()).of(currentRevision(), parsed.revision()));
+    LoginCheck login = new LoginCheck(context.state(), name);
+    warnings.addAll(login.validate(parsed.revision()));
+    warnings.addAll(login.joinedNetworks(parsed.externals(), StackRepository.of(context)));
+    warnings.addAll(haproxyWarnings(parsed.revision()));
+    warnings.addAll(networkWarnings(parsed.revision()));
+    warnings.addAll(
+        new IsolationWarnings(name, context.state().stacks())
+            .of(currentRevision(), parsed.revision()));
     leftVolumes(parsed.revision())
         .forEach(
             source ->
@@ -239,8 +257,14 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
         .orElseGet(List::of);
   }
 
-  private DeployRequestParser parser(DeployStackRequest request) {
-    Optional<StackRevision> current = currentRevision();
+  private DeployRequestParser parser(DeployStackRequest request, RequestContext apiRequest) {
+    // Reverting a commit must close what it has opened.
+    List<VariableName> notKept =
+        isSource(apiRequest)
+            ? List.of(VariableName.LOGIN_EXEMPT, VariableName.LOGIN_HEADER, VariableName.NETWORKS)
+            : List.of();
+    Optional<StackRevision> current =
+        currentRevision().map(it -> it.withValuesOf(notKept, VariableValues.NONE));
     VariableValues supplied =
         VariableValues.merge(
             new VariableValues(request.values()),
@@ -253,6 +277,10 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
                 context.state().spec(), context.state().stacks(), name, request.text(), supplied),
         current,
         VolumePlacement.of(context, new BindSourceUploads(context)::isAbsent));
+  }
+
+  private static boolean isSource(RequestContext request) {
+    return request.actor().startsWith(SourceName.ACTOR_PREFIX);
   }
 
   /** Redeploys the requested revision, or else the one before the current one. */
@@ -424,7 +452,10 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
                     .overrides()
                     .forEach((service, change) -> markers.put(service, change.markers())));
     List<String> allWarnings = new ArrayList<>(warnings);
-    currentRevision().flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack())).ifPresent(allWarnings::add); for (ManualScale scale : manualScales()) {
+    currentRevision()
+        .flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack()))
+        .ifPresent(allWarnings::add);
+    for (ManualScale scale : manualScales()) {
       markers.merge(
           scale.service(), ServiceOverride.ofRestore(revision.number()), ServiceOverride::after);
       allWarnings.add("service " + scale.describe() + "; this deployment replaces that change");
@@ -510,11 +541,14 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
   }
 
   private List<DocumentWrite> pendingWrites(StackRevision revision) {
-  StackRepository repository = StackRepository.of(context);
-  return Stream.concat(Stream.of(repository.writePending(name, revision)), new IngressNetworkAssignments(repository).writes(name, revision.stack()).stream()).toList();
-}
+    StackRepository repository = StackRepository.of(context);
+    return Stream.concat(
+            Stream.of(repository.writePending(name, revision)),
+            new IngressNetworkAssignments(repository).writes(name, revision.stack()).stream())
+        .toList();
+  }
 
-/** Records an event, because nobody reads the warnings of an automatic update. */
+  /** Records an event, because nobody reads the warnings of an automatic update. */
   public String reportSkippedBackup(String cause, RequestContext apiRequest) {
     String message = "stack %s was updated without a backup, because %s".formatted(name, cause);
     context.recordEvent(
@@ -624,9 +658,10 @@ StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revi
   public SecretReferences.Resolved resolveSecrets(
       StackRepository stackRepository, StackRevision revision) {
     if (new IngressNetworkAssignments(stackRepository).isTaken(name, revision.stack())) {
-  throw ApiException.conflict("another stack has just taken the network of stack \"" + name + "\"", "try again");
-}
-List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), name).inUse();
+      throw ApiException.conflict(
+          "another stack has just taken the network of stack \"" + name + "\"", "try again");
+    }
+    List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), name).inUse();
     return stackRepository
         .resolveSecrets(name, revision)
         .map(StackStateLookup::checkSize)
@@ -650,6 +685,11 @@ List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), 
       RequestContext apiRequest) {
     StackRepository stackRepository = StackRepository.of(context);
     new StackData(state, stackRepository).checkNoOperation(name, revision.stack());
+    if (isSource(apiRequest)
+        && (state.stacks().get(name) instanceof DesiredStack.Stopped
+            || SourceRecord.of(stackRepository.documents(), name).isEmpty())) {
+      return new Proposal.Rejected("stack \"" + name + "\" was stopped or detached");
+    }
     boolean same = validate(revision, apiRequest).stack().content().equals(desired.content());
     StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
     if (stackRepository.nextNumber(name) != revision.number() || !same) {

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.workload.ownership;
 
-import org.personalcontainers.core.compose.SharedResource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,9 +22,11 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServicePort;
+import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.yaml.ComposePrivileges;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -42,6 +43,7 @@ import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
+import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -242,6 +244,8 @@ public record StackAuthorizer(
       StackRevision revision, Optional<StackRevision> current, Optional<UserName> owner) {
     return revision.secretUses().references().keySet().stream()
         .filter(secret -> current.filter(before -> uses(before, secret)).isEmpty())
+        .filter(
+            secret -> !allowedForSource(owner).contains(SharedResource.Kind.SECRET.named(secret)))
         .filter(secret -> secretOwner(secret).isEmpty() ? !isAdmin() : !canAdd(secret, owner))
         .map(secret -> "secret " + secret + " belongs to " + describe(secretOwner(secret)));
   }
@@ -265,8 +269,39 @@ public record StackAuthorizer(
     Set<SharedResource> added = composePrivileges(name).shared(content(name, revision));
     current.ifPresent(
         before -> added.removeAll(composePrivileges(name).shared(content(name, before))));
-    added.removeIf(it -> it.kind() == SharedResource.Kind.NETWORK && ComposePrivileges.providerOf(it.name()).filter(this::isOwn).isPresent());
-return added.stream().map(resource -> resource.describe() + " belongs to the admins");
+    for (SharedResource allowed : allowedForSource(caller.user())) {
+      added.remove(allowed);
+      if (allowed.kind() == SharedResource.Kind.WRITABLE_SHARE) {
+        added.remove(SharedResource.Kind.SHARE.named(allowed.name()));
+      }
+    }
+    added.removeIf(it -> it.kind() == SharedResource.Kind.NETWORK && isOwnNetwork(it.name()));
+    return added.stream().map(resource -> resource.describe() + " belongs to the admins");
+  }
+
+  /**
+   * The name alone proves nothing. Docker runs a stack only if it can create its networks itself.
+   */
+  private boolean isOwnNetwork(String network) {
+    return ComposePrivileges.providerOf(network)
+        .filter(this::isOwn)
+        .filter(
+            provider ->
+                state.stacks().get(provider) instanceof DesiredStack.Running run && run.hasPassed())
+        .flatMap(
+            provider ->
+                current(provider)
+                    .flatMap(it -> ComposeYaml.parse(it.stack()))
+                    .map(file -> ComposeYaml.networks(file, provider)))
+        .filter(own -> own.containsKey(network))
+        .isPresent();
+  }
+
+  private List<SharedResource> allowedForSource(Optional<UserName> owner) {
+    return SourceRecord.all(stacks.documents()).stream()
+        .filter(source -> owner.equals(Optional.of(source.owner())))
+        .flatMap(source -> source.settings().allowed().stream())
+        .toList();
   }
 
   /** Stopped stacks count too, or else another stack could receive their traffic. */
@@ -328,7 +363,7 @@ return added.stream().map(resource -> resource.describe() + " belongs to the adm
     return a.value().startsWith(b + "_") || b.value().startsWith(a + "_");
   }
 
-  private static boolean isReserved(StackName name) {
+  public static boolean isReserved(StackName name) {
     return StackCatalogue.INGRESS_STACKS.contains(name)
         || name.equals(StackCatalogue.TRACING_STACK);
   }

@@ -305,7 +305,8 @@ public record SecretUpdater(ApiContext context, SecretName name) {
                       run.earlierUpdates(),
                       run.blockVolumes(),
                       run.dependencies(),
-                      run.hostAccess(), run.ingressNetwork()))
+                      run.hostAccess(),
+                      run.ingressNetwork()))
           .map(run -> retention.observed().map(stack -> stack.startDeployment(run)).orElse(run));
     }
 

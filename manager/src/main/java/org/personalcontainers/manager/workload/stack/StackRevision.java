@@ -1,28 +1,31 @@
 package org.personalcontainers.manager.workload.stack;
 
-import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.yaml.NetworkAttachments;
-import org.personalcontainers.core.compose.IngressNetworks;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.image.AutoUpdate;
@@ -311,12 +314,54 @@ public record StackRevision(
         .equals(specSettings.variables());
   }
 
-  /** Returns whether this is a revision of the ingress that cannot reach every isolated stack. */
-public boolean lacksIngressNetworks(StackName name, SortedMap<StackName, DesiredStack> desired) {
-  return StackCatalogue.INGRESS_STACKS.contains(name) && NetworkAttachments.poolNumber(name, stack).orElse(0) < IngressNetworks.highestInUse(desired);
-}
+  /** Returns a copy to render again, in which these variables have the given values, or none. */
+  public StackRevision withValuesOf(List<VariableName> names, VariableValues given) {
+    SortedMap<VariableName, VariableValue> all = new TreeMap<>(values().byName());
+    names.forEach(name -> all.compute(name, (_, _) -> given.find(name).orElse(null)));
+    return new StackRevision(
+        number,
+        at,
+        by,
+        file,
+        app,
+        text,
+        stack,
+        services,
+        secrets,
+        Optional.of(all).filter(it -> !it.isEmpty()),
+        specSettings,
+        rollbackPosition,
+        rollbackReason,
+        cause,
+        causeKind,
+        overridden);
+  }
 
-/** Returns the registry login that the file declares. */
+  /**
+   * Takes the login settings of a protected stack, so that a rollback or a restore does not open
+   * it.
+   */
+  public StackRevision withLoginOf(Optional<StackRevision> current) {
+    if (current.filter(it -> LoginLabels.isUsed(it.stack)).isEmpty()) {
+      return this;
+    }
+    VariableValues required =
+        text.contains(LoginLabels.LABEL)
+            ? VariableValues.NONE
+            : VariableValues.plain(Map.of(VariableName.LOGIN.value(), AccessChange.CLUSTER));
+    return withValuesOf(
+        List.of(VariableName.LOGIN, VariableName.LOGIN_EXEMPT, VariableName.LOGIN_HEADER),
+        VariableValues.merge(required, current.orElseThrow().values()));
+  }
+
+  /** Returns whether this is a revision of the ingress that cannot reach every isolated stack. */
+  public boolean lacksIngressNetworks(StackName name, SortedMap<StackName, DesiredStack> desired) {
+    return StackCatalogue.INGRESS_STACKS.contains(name)
+        && NetworkAttachments.poolNumber(name, stack).orElse(0)
+            < IngressNetworks.highestInUse(desired);
+  }
+
+  /** Returns the registry login that the file declares. */
   public Optional<RegistryCredential> registryLogin(StackName name) {
     return StackExtensions.registryLogin(
         text, VariableValues.merge(specSettings.values(), values(), VariableValues.builtIn(name)));

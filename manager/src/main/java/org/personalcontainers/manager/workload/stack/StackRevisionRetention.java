@@ -53,7 +53,8 @@ public record StackRevisionRetention(
     StackRevision positioned = lastGoodRevision().map(revision::positionedAfter).orElse(revision);
     List<DocumentWrite> writes =
         new ArrayList<>(repository.writes(name, positioned, failedRevision(), kept));
-    writes.addAll(new VolumePins(repository.documents()).writes(name, revision.stack())); writes.addAll(new IngressNetworkAssignments(repository).writes(name, revision.stack()));
+    writes.addAll(new VolumePins(repository.documents()).writes(name, revision.stack()));
+    writes.addAll(new IngressNetworkAssignments(repository).writes(name, revision.stack()));
     List<Integer> needed =
         fallbacks(kept).stream()
             .filter(

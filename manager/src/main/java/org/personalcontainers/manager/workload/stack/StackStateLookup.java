@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.workload.stack;
 
-import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +20,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.HostAccessKeys;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
+import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.compose.yaml.ServiceDependencies;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.AgentJob;
@@ -166,7 +166,8 @@ public record StackStateLookup(ApiContext context, StackName name) {
         new DesiredStack.Running(resolved.stack().content(), resolved.services(), 0)
             .withBlockVolumes(NamedVolumes.blockGroups(resolved.stack(), name))
             .withDependencies(ServiceDependencies.of(resolved.stack()))
-            .withHostAccess(HostAccessKeys.of(resolved.stack())).withIngressNetwork(NetworkAttachments.poolNumber(name, resolved.stack()));
+            .withHostAccess(HostAccessKeys.of(resolved.stack()))
+            .withIngressNetwork(NetworkAttachments.poolNumber(name, resolved.stack()));
     return existing.map(stack -> stack.startDeployment(deployment)).orElse(deployment);
   }
 
@@ -188,7 +189,8 @@ public record StackStateLookup(ApiContext context, StackName name) {
               run.earlierUpdates(),
               run.blockVolumes(),
               run.dependencies(),
-              run.hostAccess(), run.ingressNetwork());
+              run.hostAccess(),
+              run.ingressNetwork());
       case DesiredStack.Stopped stopped -> new DesiredStack.Stopped(content, stopped.settings());
       case DesiredStack.Removed removed -> removed;
     };

@@ -1,0 +1,2 @@
+/** The {@code pcctl source} commands. */
+package org.personalcontainers.cli.source;

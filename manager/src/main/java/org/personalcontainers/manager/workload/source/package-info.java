@@ -1,0 +1,2 @@
+/** Deploys stacks from Git repositories. */
+package org.personalcontainers.manager.workload.source;

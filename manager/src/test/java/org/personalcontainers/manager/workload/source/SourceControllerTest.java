@@ -1,0 +1,268 @@
+package org.personalcontainers.manager.workload.source;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.personalcontainers.manager.api.UserApiFixture.ROOT;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.api.ApiCall;
+import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.SourceList;
+import org.personalcontainers.core.api.SourceList.State;
+import org.personalcontainers.core.compose.SharedResource;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.ProcessCommandRunner;
+import org.personalcontainers.core.spec.GitUrl;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.SourceName;
+import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.manager.api.ApiFixture;
+import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.workload.stack.SourceRecord;
+
+/** Runs the real git, with a local repository in place of the URL. */
+class SourceControllerTest {
+  private static final String URL = "https://git.example.org/stacks";
+  private static final SourceName HOME = new SourceName("home");
+  private static final String APP = "services:\n  web:\n    image: nginx:1\n";
+  private static final CommandRunner RUNNER = new ProcessCommandRunner(List.of());
+
+  private final StackApiFixture stacks = new StackApiFixture();
+  private final ApiFixture fixture = stacks.users().fixture();
+  @TempDir Path repository;
+  @TempDir Path cache;
+  private SourceController controller;
+
+  @BeforeEach
+  void addSource() throws InterruptedException {
+    shell("git init -q && git config user.name test && git config user.email test@example.org");
+    set(false);
+    changeLeader();
+  }
+
+  private void changeLeader() {
+    CommandRunner local =
+        (timeout, argv, input) ->
+            RUNNER.run(
+                timeout,
+                argv.stream()
+                    .map(it -> it.replace(URL, repository.toString()).replace("https:ssh", "file"))
+                    .toList(),
+                input);
+    controller =
+        new SourceController(fixture.context(), local, cache, Runnable::run, Assertions::fail);
+  }
+
+  private void set(boolean admin, SharedResource... allowed) throws InterruptedException {
+    var settings =
+        new SourceList.Settings(
+            new GitUrl(URL), Optional.empty(), Optional.empty(), admin, List.of(allowed));
+    call(
+        ApiEndpoints.SET_SOURCE.call(
+            new SourceList.SetRequest(settings, Optional.empty(), Optional.empty())));
+  }
+
+  private void call(ApiCall<?, ?> call) throws InterruptedException {
+    stacks.users().ok(ROOT, call.with(ApiParameters.SOURCE, HOME));
+  }
+
+  private void shell(String script) {
+    var result =
+        assertInstanceOf(
+            CommandRunner.Exited.class,
+            RUNNER.run(
+                Duration.ofMinutes(1),
+                List.of("sh", "-c", "cd \"$0\" && " + script, repository.toString())));
+    assertEquals(0, result.exitCode(), result.stderr());
+  }
+
+  private void push(String... pathsAndTexts) throws Exception {
+    for (int i = 0; i < pathsAndTexts.length; i += 2) {
+      Files.createDirectories(repository.resolve(pathsAndTexts[i] + "/..").normalize());
+      Files.writeString(repository.resolve(pathsAndTexts[i]), pathsAndTexts[i + 1]);
+    }
+    shell("git add -A && git commit -q --no-gpg-sign -m change");
+    poll();
+  }
+
+  private void poll() throws Exception {
+    fixture.advanceClock(Duration.ofMinutes(1));
+    controller.runPass();
+    stacks.executePlan();
+  }
+
+  private SourceRecord source() {
+    return SourceRecord.require(stacks.cluster().documents(), HOME);
+  }
+
+  private void assertProblem(String stack, State state, String part) {
+    SourceList.Stack entry = source().stack(stack).orElseThrow();
+    assertEquals(state, entry.state(), entry.toString());
+    assertTrue(entry.problem().orElseThrow().message().contains(part), entry.toString());
+  }
+
+  private void assertRevisions(int count, String stack) {
+    assertEquals(count, stacks.storedRevisions(stack).size(), source().status().toString());
+  }
+
+  @Test
+  void deploysOnlyStackWhoseRenderedFilesChanged() throws Exception {
+    push(
+        "a/compose.yml",
+        APP + "    volumes: ['./conf:/conf:ro']",
+        "a/conf/sub/x",
+        "1",
+        "b/compose.yml",
+        APP);
+    push("a/conf/sub/x", "2", "b/compose.yml", "# A comment\n" + APP);
+
+    assertRevisions(2, "a");
+    assertRevisions(1, "b");
+    assertTrue(stacks.storedRevisions("a").getFirst().contains("/conf/sub/x"));
+  }
+
+  @Test
+  void brokenStackHoldsUpNoOtherAndIdlePollWritesNothing() throws Exception {
+    push("a/compose.yml", APP + "    imagee: x\n", "b/compose.yml", APP, "My App/compose.yml", APP);
+    assertProblem("a", State.REJECTED, "a/compose.yml:4:");
+    assertProblem("My App", State.REJECTED, "invalid stack name");
+    assertRevisions(1, "b");
+
+    var before = Map.copyOf(stacks.cluster().documents());
+    poll();
+    changeLeader();
+    poll();
+    assertEquals(before, stacks.cluster().documents());
+  }
+
+  @Test
+  void readsNoFileOfTheManager() throws Exception {
+    shell("mkdir a && ln -s /etc/os-release a/.env");
+    push(
+        "a/compose.yml",
+        APP,
+        "b/compose.yml",
+        APP + "    env_file: /etc/os-release",
+        "c/compose.yml",
+        "include: [../../x.yml]");
+
+    assertProblem("a", State.REJECTED, "symbolic link");
+    assertProblem("b", State.REJECTED, "outside the repository");
+    assertProblem("c", State.REJECTED, "outside the repository");
+  }
+
+  @Test
+  void hasDeployersRightsUntilAdminGivesMore() throws Exception {
+    stacks.storeSecret("db", "value");
+    push(
+        "a/compose.yml",
+        APP + "    secrets: [db]\nsecrets: {db: {external: true}}",
+        "b/compose.yml",
+        APP + "    cap_add: [SYS_ADMIN]");
+    assertProblem("a", State.REJECTED, "secret db belongs to the admins");
+
+    set(false, SharedResource.Kind.SECRET.named("db"));
+    poll();
+    assertRevisions(1, "a");
+    assertProblem("b", State.REJECTED, "cap_add");
+
+    set(true);
+    poll();
+    assertRevisions(1, "b");
+  }
+
+  @Test
+  void stoppedStackGetsCommitAfterItsStart() throws Exception {
+    push("a/compose.yml", APP);
+    stacks.perform("a", "stop");
+    push("a/compose.yml", APP + "    user: '1'");
+    assertEquals(State.STOPPED, source().stack("a").orElseThrow().state());
+    assertRevisions(1, "a");
+
+    stacks.perform("a", "start");
+    poll();
+    assertRevisions(2, "a");
+  }
+
+  @Test
+  void takesOverOnlyAttachedStackAndRemovesNothing() throws Exception {
+    stacks.deploy("a", APP, Map.of());
+    push("a/compose.yml", APP + "    user: '1'");
+    assertProblem("a", State.CONFLICT, "not from this source");
+
+    call(ApiEndpoints.ATTACH_STACK.with(ApiParameters.STACK, new StackName("a")));
+    poll();
+    shell("rm -r a");
+    push();
+    assertProblem("a", State.MISSING, "nothing was removed");
+    assertEquals(409, stacks.submit("a", APP, Map.of()).status());
+    assertRevisions(2, "a");
+
+    call(ApiEndpoints.DETACH_STACK.with(ApiParameters.STACK, new StackName("a")));
+    assertEquals(200, stacks.submit("a", APP + "    cap_add: [SYS_ADMIN]", Map.of()).status());
+  }
+
+  @Test
+  void rewrittenBranchNeedsForceAlsoWithNewLeader() throws Exception {
+    push("a/compose.yml", APP);
+    shell("git checkout -q --orphan other");
+    push("a/compose.yml", APP + "    user: '1'");
+    changeLeader();
+    poll();
+    assertTrue(source().status().problem().orElseThrow().message().contains("rewritten"));
+    assertRevisions(1, "a");
+
+    call(ApiEndpoints.SYNC_SOURCE.call(new SourceList.SyncRequest(true)));
+    poll();
+    assertRevisions(2, "a");
+  }
+
+  @Test
+  void rejectsOtherTransportsAndPasswordsInUrl() {
+    for (String url :
+        List.of(
+            "ext::sh -c id",
+            "file:///etc",
+            "/etc",
+            "http://host/a",
+            "https://u:p@host/a",
+            "ssh://-oProxyCommand=id/a",
+            "git@host:--upload-pack")) {
+      assertThrows(InvalidValueException.class, () -> new GitUrl(url), url);
+    }
+  }
+
+  @Test
+  void followsVariablesOfClusterAndRevertedExemption() throws Exception {
+    String ingress = "ingress: {domain: example.org, ui: public}\n";
+    stacks.applySpec(ingress);
+    push(
+        "a/compose.yml",
+        APP + "    user: ${OWNER:-first}\nx-external-host-names: [a.example.org]",
+        "a/.env",
+        "PCCTL_LOGIN=cluster\nPCCTL_LOGIN_EXEMPT=/hook");
+    push("a/.env", "");
+    stacks.applySpec(ingress + "variables: {owner: second}\n");
+    poll();
+
+    assertRevisions(3, "a");
+    String rendered = stacks.storedRevisions("a").getFirst();
+    assertTrue(
+        rendered.contains("second")
+            && rendered.contains("forwardauth")
+            && !rendered.contains("/hook"),
+        rendered);
+  }
+}
