@@ -54,6 +54,11 @@ ingress:
   - IngressSecurityOnNodesTest
   - WildcardsOnNodesTest
 
+isolation-login-git:
+  - AppLoginOnNodesTest
+  - IsolationOnNodesTest
+  - SourceOnNodesTest
+
 catalogue:
   - HaproxyOnNodesTest
   - InternalIngressOnNodesTest

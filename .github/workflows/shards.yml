@@ -21,6 +21,7 @@ jobs:
           - apps
           - tutorial
           - ingress
+          - isolation-login-git
           - catalogue
           - devices-and-lan
           - catalogue-apps
