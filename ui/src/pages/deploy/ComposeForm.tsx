@@ -5,6 +5,7 @@ import { Fields, type Field, type Values } from "../../components/fields";
 import { stackChange } from "../../components/plans";
 import { useDraft, whenApplied, YamlForm } from "../../components/YamlForm";
 import { keyValues, pcctl } from "../../format";
+import { LOGIN } from "../stack/AccessTab";
 
 const TEMPLATE = `services:
   web:
@@ -57,6 +58,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
     .filter(Boolean)
     .map((line) => (line.includes("=") ? line : `${line}=auto`));
   const changesStorage = storage.join("\n") !== deployedStorage;
+  const hasLogin = values[LOGIN.name] === "true";
   const deploy: Action = {
     title: `Deploy ${stack}`,
     confirm: "Deploy",
@@ -66,6 +68,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
         stack,
         values.variables && "--env-file=.env",
         changesDomains && `--domain=${domains.join(",") || "none"}`,
+        hasLogin && "--auth=cluster",
         ...storage.map((choice) => changesStorage && `--storage=${choice}`),
       ),
     commandNote:
@@ -79,6 +82,7 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
           text,
           values: {
             ...keyValues(values.variables),
+            ...(hasLogin && { [LOGIN.name]: "cluster" }),
             ...(changesDomains && { [DOMAINS]: domains.join(",") }),
             ...(changesStorage && { [STORAGE]: storage.join(",") }),
           },
@@ -97,7 +101,11 @@ export function ComposeForm({ deployed }: { deployed?: Schemas["StackDetails"] }
       action={whenApplied(deploy, discard)}
     >
       {!deployed && <Fields fields={[NAME]} values={values} onChange={setValues} />}
-      <Fields fields={[DOMAIN]} values={{ domains: deployedDomains, ...values }} onChange={setValues} />
+      <Fields
+        fields={deployed ? [DOMAIN] : [DOMAIN, LOGIN]}
+        values={{ domains: deployedDomains, ...values }}
+        onChange={setValues}
+      />
       <details>
         <summary>Choose storage</summary>
         <Fields

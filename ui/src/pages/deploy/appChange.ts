@@ -84,6 +84,7 @@ export function toChange(before: Values, after: Values): Schemas["AppChange"] {
     memory: text("memory", "0"),
     cpus: text("cpus", "0"),
     autoUpdate: text("autoUpdate", "off"),
+    access: after.clusterLogin === "true" ? { login: true } : undefined,
   };
 }
 
@@ -102,6 +103,7 @@ export function toOptions({
   memory,
   cpus,
   autoUpdate,
+  access,
 }: Schemas["AppChange"]): string[] {
   const lists = {
     domain: domains,
@@ -113,6 +115,7 @@ export function toOptions({
   };
   return [
     ...(internal === undefined ? [] : [internal ? "--internal" : "--public"]),
+    ...(access?.login ? ["--auth=cluster"] : []),
     ...Object.entries(lists).flatMap(([name, change]) =>
       change
         ? [

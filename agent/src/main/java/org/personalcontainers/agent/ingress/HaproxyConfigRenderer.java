@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.compose.HaproxyRoute;
 import org.personalcontainers.core.compose.HaproxyRouteParser;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.spec.InvalidValueException;
 
 /**
@@ -76,7 +76,14 @@ final class HaproxyConfigRenderer {
   private static List<Backend> backends(RoutingSnapshot snapshot) {
     List<Backend> backends = new ArrayList<>();
     for (ObjectNode service : snapshot.services()) {
-      SortedMap<String, String> servers = servers(snapshot, RoutingSnapshot.text(service, "ID"));
+      SortedMap<String, String> servers =
+          servers(
+              snapshot,
+              RoutingSnapshot.text(service, "ID"),
+              service
+                  .at("/Spec/Labels")
+                  .path(IngressNetworks.LABEL)
+                  .asText(IngressNetworks.SHARED));
       String name = RoutingSnapshot.text(service.path("Spec"), "Name");
       if (!servers.isEmpty()) {
         routes(service)
@@ -105,10 +112,11 @@ final class HaproxyConfigRenderer {
     }
   }
 
-  private static SortedMap<String, String> servers(RoutingSnapshot snapshot, String service) {
+  private static SortedMap<String, String> servers(
+      RoutingSnapshot snapshot, String service, String networkName) {
     Set<String> networks =
         snapshot.networks().stream()
-            .filter(network -> RoutingSnapshot.text(network, "Name").equals(AppComposeFile.NETWORK))
+            .filter(network -> RoutingSnapshot.text(network, "Name").equals(networkName))
             .map(network -> RoutingSnapshot.text(network, "Id"))
             .collect(Collectors.toSet());
     SortedMap<String, String> servers = new TreeMap<>();

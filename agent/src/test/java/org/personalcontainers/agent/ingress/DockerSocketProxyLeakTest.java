@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RevokedKeys;
 import org.personalcontainers.transport.identity.TlsIdentity;
@@ -124,6 +125,7 @@ class DockerSocketProxyLeakTest {
                 new ReentrantLock(),
                 DockerSocketProxyLeakTest::selfSignedTls,
                 () -> RevokedKeys.NONE,
+                () -> LoginRoute.PLACEHOLDER,
                 FakeSwarmApi.TIMEOUT));
     socket = socketDirectory.resolve(DockerProxyListener.SOCKET_NAME);
   }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestTarget;
@@ -71,7 +72,8 @@ class DockerSocketProxyTest {
   }
 
   private DockerSocketProxy createProxy() {
-    return new DockerSocketProxy(docker.source(this::now), this::now, FakeSwarmApi.TIMEOUT);
+    return new DockerSocketProxy(
+        docker.source(this::now), this::now, FakeSwarmApi.TIMEOUT, () -> LoginRoute.PLACEHOLDER);
   }
 
   private Duration now() {

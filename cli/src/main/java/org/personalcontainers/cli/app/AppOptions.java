@@ -2,6 +2,7 @@ package org.personalcontainers.cli.app;
 
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.declaration.CliCommand;
+import org.personalcontainers.cli.stack.AccessOptions;
 
 /**
  * The options of {@code pcctl app deploy} and {@code pcctl app update}. They are separate from
@@ -83,7 +84,7 @@ final class AppOptions {
         .option("N", "CPU limit of each container, such as 0.5; 0 for no limit", CPUS)
         .repeatable(
             "USER",
-            "Require basic authentication and prompt for the password; also accepts"
+            "Require the cluster's login (--auth cluster), or basic authentication with a prompt for the password; also accepts"
                 + " USER:@PASSWORD_FILE, an htpasswd line or @HTPASSWD_FILE",
             AUTH)
         .option(
@@ -92,6 +93,7 @@ final class AppOptions {
             AUTO_UPDATE)
         .option("TIME", "Time between update checks (default: 15m)", AUTO_UPDATE_INTERVAL)
         .flag("Remove authentication that was set with --auth", OPEN)
+        .with(AccessOptions::addTo)
         .flag("Do not send the HSTS header", NO_HSTS)
         .flag("Print the generated compose file without deploying it", SHOW);
   }

@@ -36,7 +36,9 @@ public final class UserOptions {
   static UserRole requiredRole(Invocation cli) {
     return role(cli)
         .orElseThrow(
-            () -> CliException.invalidInput(ROLE + " is required: use viewer, deployer or admin"));
+            () ->
+                CliException.invalidInput(
+                    ROLE + " is required: use guest, viewer, deployer or admin"));
   }
 
   private static UserRole parseRole(String text) {
@@ -46,7 +48,7 @@ public final class UserOptions {
         .orElseThrow(
             () ->
                 CliException.invalidInput(
-                    "invalid role \"" + text + "\": expected viewer, deployer or admin"));
+                    "invalid role \"" + text + "\": expected guest, viewer, deployer or admin"));
   }
 
   static Enrollment.Purpose purpose(Invocation cli) {
@@ -65,8 +67,8 @@ public final class UserOptions {
     }
   }
 
-  /** Removes a user or token after a confirmation. */
-  static ExitCode remove(String kind, String name, ApiCall<?, ?> call, Invocation cli) {
+  /** Removes a user, a token or a source after a confirmation. */
+  public static ExitCode remove(String kind, String name, ApiCall<?, ?> call, Invocation cli) {
     String noun = kind.toLowerCase(Locale.ROOT);
     cli.send(call.dryRun());
     if (!cli.isDryRun()) {

@@ -15,6 +15,7 @@ import org.personalcontainers.core.app.AppSpec.PublishedPort;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.app.AppSpec.Web.EntryPoint;
+import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
@@ -64,7 +65,8 @@ public record AppChange(
     Optional<String> autoUpdate,
     Optional<String> autoUpdateInterval,
     Optional<ListChange> publish,
-    Optional<ListChange> secrets) {
+    Optional<ListChange> secrets,
+    Optional<AccessChange> access) {
   /** Removes items, then adds items. An added item replaces the one with the same key. */
   public record ListChange(List<String> add, List<String> remove) {
     public ListChange {
@@ -156,7 +158,8 @@ public record AppChange(
         autoUpdate,
         autoUpdateInterval,
         publish,
-        secrets);
+        secrets,
+        access);
   }
 
   /** Returns the values that this change sets. */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.image.AutoUpdate;
@@ -33,9 +34,6 @@ import org.personalcontainers.core.spec.tree.YamlScalars;
  * handwritten file.
  */
 public final class AppComposeFile {
-  /** The network that connects the ingress to the services behind it. */
-  public static final String NETWORK = "proxy_traefik";
-
   /** The name of an app's only service. */
   public static final String SERVICE = "app";
 
@@ -73,7 +71,7 @@ public final class AppComposeFile {
       app.secrets().forEach(name -> lines.add("      - " + escape(name.value())));
     }
     if (app.web().isPresent()) {
-      lines.add("    networks: [" + NETWORK + "]");
+      lines.add("    networks: [" + IngressNetworks.ISOLATED + "]");
     }
     lines.add("    deploy:");
     lines.add("      replicas: " + app.replicas());
@@ -89,7 +87,7 @@ public final class AppComposeFile {
     }
     if (app.web().isPresent()) {
       lines.add("networks:");
-      lines.add("  " + NETWORK + ": {external: true}");
+      lines.add("  " + IngressNetworks.ISOLATED + ": {external: true}");
     }
     addVolumes(lines, app);
     if (!app.secrets().isEmpty()) {
@@ -161,7 +159,7 @@ public final class AppComposeFile {
     String loadBalancer = "traefik.http.services." + app.name() + ".loadbalancer";
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("traefik.enable", "true");
-    labels.put("traefik.swarm.network", NETWORK);
+
     labels.put(router + ".rule", rule(web));
     labels.put(router + ".entrypoints", web.entryPoint().label());
     labels.put(router + ".tls", "true");

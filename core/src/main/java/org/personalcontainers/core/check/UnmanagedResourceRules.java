@@ -4,6 +4,7 @@ import static org.personalcontainers.core.check.PlanInvariant.NOT_IN_SPEC;
 
 import java.util.Optional;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.Availability;
@@ -216,7 +217,8 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   }
 
   private void requireNetwork(Step step, NetworkName name) {
-    if (!context.spec().networks().containsKey(name)) {
+    if (!context.spec().networks().containsKey(name)
+        && IngressNetworks.number(name.value()).isEmpty()) {
       violations.add(NOT_IN_SPEC, step, "network " + name + " is not in cluster.yml");
     }
   }

@@ -17,6 +17,7 @@ import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.access.Caller;
+import org.personalcontainers.manager.access.LoginCodes;
 import org.personalcontainers.manager.access.PasswordHasher;
 import org.personalcontainers.manager.access.SessionCookie;
 import org.personalcontainers.manager.access.TokenService;
@@ -41,8 +42,10 @@ import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.workload.exec.ExecRelay;
 import org.personalcontainers.manager.workload.files.StackFileRelay;
 import org.personalcontainers.manager.workload.files.VolumePreparation;
+import org.personalcontainers.manager.workload.login.AppLoginService;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.source.SourceService;
 import org.personalcontainers.manager.workload.stack.StackTaskLookup;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -57,6 +60,7 @@ public final class ManagerApi implements RequestHandler {
   private final ApiContext context;
   private final UserAuthenticator authenticator;
   private final ApiRouter router;
+  private final AppLoginService appLogin;
   private volatile RequestHandler forwarder = this;
 
   /** The services that the endpoints use. */
@@ -81,6 +85,16 @@ public final class ManagerApi implements RequestHandler {
             cluster, dependencies.clock(), dependencies.eventLog(), dependencies.agents());
     this.authenticator = new UserAuthenticator(users);
     List<ApiRoute> routes = new ArrayList<>(routes(dependencies, context, users));
+    this.appLogin =
+        new AppLoginService(
+            context, users, new LoginCodes(dependencies.self(), dependencies.clock()));
+    routes.add(
+        ApiRoute.of(ApiEndpoints.LIST_OWN_APPS, request -> appLogin.links(request.caller())));
+    routes.add(
+        ApiRoute.of(
+            ApiEndpoints.OPEN_APP,
+            (request, body) ->
+                appLogin.open(request.caller(), request.path(ApiParameters.STACK), body)));
     routes.add(
         new WatchEndpoint(
                 context,
@@ -144,6 +158,8 @@ public final class ManagerApi implements RequestHandler {
     routes.addAll(new ImageEndpoints(context).all());
     routes.addAll(new RegistryEndpoints(context).all());
     routes.addAll(new JobEndpoints(context).all());
+    SourceEndpoints sources = new SourceEndpoints(new SourceService(context));
+    routes.addAll(sources.all());
     ExecRelay exec = new ExecRelay(context, tasks, new UserAuthenticator(users)::refresh);
     routes.addAll(new ExecEndpoints(exec).all());
     routes.addAll(
@@ -159,6 +175,7 @@ public final class ManagerApi implements RequestHandler {
             .all());
     routes.addAll(new DoctorEndpoints(new ClusterDoctor(context), new ApiRouter(routes)).all());
     return routes.stream()
+        .map(sources::guard)
         .map(route -> requireCurrentUsers(requireStackAccess(route, context), context.cluster()))
         .toList();
   }
@@ -184,7 +201,7 @@ public final class ManagerApi implements RequestHandler {
    */
   private static ApiRoute requireCurrentUsers(ApiRoute route, ClusterAccess cluster) {
     ApiEndpoint<?, ?> endpoint = route.endpoint();
-    if (endpoint.role().filter(role -> role != UserRole.VIEWER).isEmpty()
+    if (endpoint.role().filter(role -> role.includes(UserRole.DEPLOYER)).isEmpty()
         || List.of(ApiEndpoints.RUN_DIAGNOSTICS, ApiEndpoints.EXEC, ApiEndpoints.SEND_EXEC_INPUT)
             .contains(endpoint)) {
       return route;
@@ -216,6 +233,10 @@ public final class ManagerApi implements RequestHandler {
 
   ApiRouter router() {
     return router;
+  }
+
+  public AppLoginService appLogin() {
+    return appLogin;
   }
 
   public UserAuthenticator authenticator() {

@@ -23,6 +23,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.access.LoginLinkService;
 import org.personalcontainers.manager.access.SessionCookie;
@@ -33,6 +34,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.UnknownOutcomeException;
 import org.personalcontainers.manager.control.state.ManagerPeers;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
@@ -55,6 +57,7 @@ record UserEndpoints(
         ApiRoute.of(ApiEndpoints.ADD_USER, this::add),
         ApiRoute.of(ApiEndpoints.CREATE_ENROLLMENT, this::enroll),
         ApiRoute.of(ApiEndpoints.SET_USER_ROLE, this::setRole),
+        ApiRoute.of(ApiEndpoints.CHANGE_USER_APPS, this::changeApps),
         ApiRoute.of(ApiEndpoints.SET_PASSWORD, this::setPassword),
         ApiRoute.of(
             ApiEndpoints.ENABLE_TOTP, (request, body) -> setTotp(request, Optional.of(body))),
@@ -136,6 +139,23 @@ record UserEndpoints(
     UserList.User user = users(request).setRole(name, body.role());
     String action = "set the role of user " + name + " to " + body.role().label();
     recordEvent(request, EventType.USER_ROLE_CHANGED, name, action);
+    return user;
+  }
+
+  private UserList.User changeApps(ApiRequest request, UserList.AppsChange change) {
+    for (StackName app : change.add()) {
+      if (new StackStateLookup(context, app).currentContent().isEmpty()) {
+        throw ApiException.notFound(
+            "stack \"" + app + "\" not found", "to list stacks, run: pcctl stack ls");
+      }
+    }
+    UserName name = request.path(ApiParameters.USER);
+    UserList.User user = users(request).changeApps(name, change);
+    recordEvent(
+        request,
+        EventType.USER_APPS_CHANGED,
+        name,
+        "set the apps of user " + name + " to " + user.apps());
     return user;
   }
 

@@ -50,6 +50,8 @@ import org.personalcontainers.core.json.PendingUpdates;
 import org.personalcontainers.core.json.ProbeResponse;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
+import org.personalcontainers.core.login.LoginCode;
+import org.personalcontainers.core.login.LoginSessions;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
@@ -392,6 +394,17 @@ public final class AgentEndpoints {
       declare("POST", "/v1/join-requests/poll", "Decide on a join request")
           .body(ForwardedJoin.class)
           .returns(JoinDecision.class);
+
+  // Served by managers to the agents of ingress nodes
+
+  public static final ApiEndpoint<NoBody, LoginSessions> GET_LOGIN_SESSIONS =
+      declare("GET", "/v1/login-sessions", "Get the sessions that can open apps")
+          .returns(LoginSessions.class);
+
+  public static final ApiEndpoint<LoginCode, NoBody> REDEEM_LOGIN_CODE =
+      declare("POST", "/v1/login-codes", "Use up a code; 403 if it is used or expired")
+          .body(LoginCode.class)
+          .returns(NoBody.class);
 
   private AgentEndpoints() {}
 

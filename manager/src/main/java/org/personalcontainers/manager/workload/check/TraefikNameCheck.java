@@ -56,6 +56,7 @@ public record TraefikNameCheck(
     }
     state.spec().ingress().uiHost().ifPresent(host -> checkUiHost(host, resolved.stack()));
     new TraefikRuleCheck(others).check(resolved.stack(), ownRevisions);
+    LoginCheck.requireOwnHosts(resolved.stack(), others);
     return resolved;
   }
 

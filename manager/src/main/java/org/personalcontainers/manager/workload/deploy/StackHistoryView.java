@@ -22,6 +22,7 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.LoginLabels;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.spec.StackName;
@@ -73,7 +74,8 @@ public record StackHistoryView(ApiContext context, StackName name) {
         StackExtensions.notes(revision.text(), new VariableValues(masked)),
         RenderedServices.parse(revision.stack().compose())
             .map(it -> StackUrls.ports(it.file()))
-            .orElse(List.of()));
+            .orElse(List.of()),
+        LoginLabels.hosts(revision.stack()));
   }
 
   /** Returns the status of the current revision, and of the running one if it is another. */

@@ -34,6 +34,7 @@ import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StorageChoices;
+import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
@@ -43,6 +44,7 @@ import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.SourceName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.manager.access.Caller;
@@ -59,6 +61,8 @@ import org.personalcontainers.manager.workload.check.ExternalResourceCheck;
 import org.personalcontainers.manager.workload.check.HostAccessCheck;
 import org.personalcontainers.manager.workload.check.IngressStackCheck;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.IsolationWarnings;
+import org.personalcontainers.manager.workload.check.LoginCheck;
 import org.personalcontainers.manager.workload.check.NetworkChangeWarnings;
 import org.personalcontainers.manager.workload.check.PublishedPortCheck;
 import org.personalcontainers.manager.workload.check.RetainedDataWarnings;
@@ -70,8 +74,10 @@ import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.DeploymentSummarizer;
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.stack.ManualScale;
 import org.personalcontainers.manager.workload.stack.MountStorageView;
+import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackFileWriter;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
@@ -101,8 +107,28 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       throws InterruptedException {
     context.lastPass();
     DeployRequestParser.Parsed parsed =
-        parser(request)
+        parser(request, apiRequest)
             .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
+    try {
+      return deploy(request, parsed, edit, setsEmail, check, apiRequest);
+    } catch (ApiException e) {
+      if (new IngressNetworkAssignments(StackRepository.of(context))
+          .isTaken(name, parsed.revision().stack())) {
+        // This ends, because another stack has taken a network before each repetition.
+        return deploy(request, edit, setsEmail, check, apiRequest);
+      }
+      throw e;
+    }
+  }
+
+  private DeployStackResult deploy(
+      DeployStackRequest request,
+      DeployRequestParser.Parsed parsed,
+      Optional<StackEdit> edit,
+      boolean setsEmail,
+      Consumer<StackRevision> check,
+      RequestContext apiRequest)
+      throws InterruptedException {
     StackRevisionRetention.of(context, context.state(), name).checkQuota(parsed.revision());
     List<String> warnings = warnings(request, parsed, setsEmail, apiRequest);
     // The file of an app is generated, so it has the updated image unless the user named another.
@@ -119,7 +145,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     StackRevision revision =
         edit.map(base -> base.complete(parsed.revision()))
             .orElse(parsed.revision())
-            .withOverrides(updated);
+            .withOverrides(updated)
+            .withCause(apiRequest.cause().orElse(parsed.revision().cause()));
     // The check can contact a registry that the file names, so the file is authorized first.
     validate(revision, apiRequest);
     PublishedPortCheck.validate(
@@ -160,8 +187,14 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     warnings.addAll(
         new InternalIngressCheck(context.state().spec().ingress())
             .validate(name, parsed.revision()));
+    LoginCheck login = new LoginCheck(context.state(), name);
+    warnings.addAll(login.validate(parsed.revision()));
+    warnings.addAll(login.joinedNetworks(parsed.externals(), StackRepository.of(context)));
     warnings.addAll(haproxyWarnings(parsed.revision()));
     warnings.addAll(networkWarnings(parsed.revision()));
+    warnings.addAll(
+        new IsolationWarnings(name, context.state().stacks())
+            .of(currentRevision(), parsed.revision()));
     leftVolumes(parsed.revision())
         .forEach(
             source ->
@@ -224,8 +257,14 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         .orElseGet(List::of);
   }
 
-  private DeployRequestParser parser(DeployStackRequest request) {
-    Optional<StackRevision> current = currentRevision();
+  private DeployRequestParser parser(DeployStackRequest request, RequestContext apiRequest) {
+    // Reverting a commit must close what it has opened.
+    List<VariableName> notKept =
+        isSource(apiRequest)
+            ? List.of(VariableName.LOGIN_EXEMPT, VariableName.LOGIN_HEADER, VariableName.NETWORKS)
+            : List.of();
+    Optional<StackRevision> current =
+        currentRevision().map(it -> it.withValuesOf(notKept, VariableValues.NONE));
     VariableValues supplied =
         VariableValues.merge(
             new VariableValues(request.values()),
@@ -238,6 +277,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                 context.state().spec(), context.state().stacks(), name, request.text(), supplied),
         current,
         VolumePlacement.of(context, new BindSourceUploads(context)::isAbsent));
+  }
+
+  private static boolean isSource(RequestContext request) {
+    return request.actor().startsWith(SourceName.ACTOR_PREFIX);
   }
 
   /** Redeploys the requested revision, or else the one before the current one. */
@@ -409,6 +452,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                     .overrides()
                     .forEach((service, change) -> markers.put(service, change.markers())));
     List<String> allWarnings = new ArrayList<>(warnings);
+    currentRevision()
+        .flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack()))
+        .ifPresent(allWarnings::add);
     for (ManualScale scale : manualScales()) {
       markers.merge(
           scale.service(), ServiceOverride.ofRestore(revision.number()), ServiceOverride::after);
@@ -483,7 +529,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
                   new OperationTask.Backup(action),
                   context.attribution(apiRequest).by(),
                   context.clock().instant()),
-              List.of(StackRepository.of(context).writePending(name, revision)));
+              pendingWrites(revision));
         });
     List<String> allWarnings = new ArrayList<>(warnings);
     if (wantsBackup && !backsUp) {
@@ -492,6 +538,14 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     }
     return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, allWarnings)
         .withBackup(Objects.requireNonNull(backup.get()));
+  }
+
+  private List<DocumentWrite> pendingWrites(StackRevision revision) {
+    StackRepository repository = StackRepository.of(context);
+    return Stream.concat(
+            Stream.of(repository.writePending(name, revision)),
+            new IngressNetworkAssignments(repository).writes(name, revision.stack()).stream())
+        .toList();
   }
 
   /** Records an event, because nobody reads the warnings of an automatic update. */
@@ -603,6 +657,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   /** Renders the revision with the current values of its secrets. */
   public SecretReferences.Resolved resolveSecrets(
       StackRepository stackRepository, StackRevision revision) {
+    if (new IngressNetworkAssignments(stackRepository).isTaken(name, revision.stack())) {
+      throw ApiException.conflict(
+          "another stack has just taken the network of stack \"" + name + "\"", "try again");
+    }
     List<StackRevision> inUse = StackRevisionRetention.of(context, context.state(), name).inUse();
     return stackRepository
         .resolveSecrets(name, revision)
@@ -627,6 +685,11 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       RequestContext apiRequest) {
     StackRepository stackRepository = StackRepository.of(context);
     new StackData(state, stackRepository).checkNoOperation(name, revision.stack());
+    if (isSource(apiRequest)
+        && (state.stacks().get(name) instanceof DesiredStack.Stopped
+            || SourceRecord.of(stackRepository.documents(), name).isEmpty())) {
+      return new Proposal.Rejected("stack \"" + name + "\" was stopped or detached");
+    }
     boolean same = validate(revision, apiRequest).stack().content().equals(desired.content());
     StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
     if (stackRepository.nextNumber(name) != revision.number() || !same) {

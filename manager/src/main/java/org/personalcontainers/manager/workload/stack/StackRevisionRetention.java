@@ -54,6 +54,7 @@ public record StackRevisionRetention(
     List<DocumentWrite> writes =
         new ArrayList<>(repository.writes(name, positioned, failedRevision(), kept));
     writes.addAll(new VolumePins(repository.documents()).writes(name, revision.stack()));
+    writes.addAll(new IngressNetworkAssignments(repository).writes(name, revision.stack()));
     List<Integer> needed =
         fallbacks(kept).stream()
             .filter(
