@@ -19,7 +19,7 @@ import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.join.MembershipStore;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
-import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.node.Observation;

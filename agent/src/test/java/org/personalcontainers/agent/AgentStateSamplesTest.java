@@ -20,7 +20,7 @@ import org.personalcontainers.agent.jobs.FileFenceStore;
 import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.join.MembershipState;
 import org.personalcontainers.agent.join.MembershipStore;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.JobStatus;

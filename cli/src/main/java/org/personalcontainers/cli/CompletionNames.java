@@ -19,14 +19,16 @@ import org.personalcontainers.cli.client.ContextStore;
 import org.personalcontainers.cli.client.EndpointResolver;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.CertificateList;
-import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.api.SecretList;
-import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.api.UserList;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.UserList;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.NodeList;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.workload.CertificateList;
+import org.personalcontainers.core.api.workload.SecretList;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -42,18 +44,18 @@ record CompletionNames(CliConsole console, List<String> args, List<String> posit
   private static final long DEFAULT_TIMEOUT_SECONDS = 2;
 
   List<String> stacks() {
-    return query(ApiEndpoints.LIST_STACKS, all -> all.stacks().stream().map(StackList.Stack::name));
+    return query(WorkloadApi.LIST_STACKS, all -> all.stacks().stream().map(StackList.Stack::name));
   }
 
   List<String> apps() {
     return query(
-        ApiEndpoints.LIST_STACKS,
+        WorkloadApi.LIST_STACKS,
         all -> all.stacks().stream().filter(AppCommands::isApp).map(StackList.Stack::name));
   }
 
   List<String> services() {
     return query(
-        ApiEndpoints.LIST_STACKS,
+        WorkloadApi.LIST_STACKS,
         all ->
             all.stacks().stream()
                 .filter(stack -> positionals.indexOf(stack.name().value()) == 0)
@@ -62,27 +64,26 @@ record CompletionNames(CliConsole console, List<String> args, List<String> posit
   }
 
   List<String> nodes() {
-    return query(
-        ApiEndpoints.LIST_NODES, all -> all.nodes().stream().map(ClusterStatus.Node::name));
+    return query(ClusterApi.LIST_NODES, all -> all.nodes().stream().map(ClusterStatus.Node::name));
   }
 
   List<String> pendingNodes() {
     return query(
-        ApiEndpoints.LIST_NODES, all -> all.pending().stream().map(NodeList.PendingNode::name));
+        ClusterApi.LIST_NODES, all -> all.pending().stream().map(NodeList.PendingNode::name));
   }
 
   List<String> secrets() {
     return query(
-        ApiEndpoints.LIST_SECRETS, all -> all.secrets().stream().map(SecretList.Secret::name));
+        WorkloadApi.LIST_SECRETS, all -> all.secrets().stream().map(SecretList.Secret::name));
   }
 
   List<String> users() {
-    return query(ApiEndpoints.LIST_USERS, all -> all.users().stream().map(UserList.User::name));
+    return query(AccessApi.LIST_USERS, all -> all.users().stream().map(UserList.User::name));
   }
 
   List<String> certificates() {
     return query(
-        ApiEndpoints.LIST_CERTIFICATES,
+        WorkloadApi.LIST_CERTIFICATES,
         all -> all.certificates().stream().map(CertificateList.Item::name));
   }
 

@@ -18,12 +18,12 @@ import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.monitoring.EventList;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.json.JsonCodec;
 
 /** {@code pcctl events}. */
@@ -59,11 +59,11 @@ final class EventsCommand {
 
   private static ExitCode run(Invocation cli) {
     if (!cli.isSet(FOLLOW)) {
-      return cli.query(withOptions(ApiEndpoints.LIST_EVENTS, cli), EventsCommand::tables);
+      return cli.query(withOptions(MonitoringApi.LIST_EVENTS, cli), EventsCommand::tables);
     }
-    ApiCall<NoBody, EventList> request = withOptions(ApiEndpoints.LIST_EVENTS, cli);
+    ApiCall<NoBody, EventList> request = withOptions(MonitoringApi.LIST_EVENTS, cli);
     new Follower(cli.console(), cli.format(), cli.send(request))
-        .run(cli.client(), withOptions(ApiEndpoints.STREAM_EVENTS, cli));
+        .run(cli.client(), withOptions(MonitoringApi.STREAM_EVENTS, cli));
     return ExitCode.SUCCESS;
   }
 

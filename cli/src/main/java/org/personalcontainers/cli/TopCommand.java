@@ -16,9 +16,9 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.output.UsageLabels;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.api.monitoring.ClusterUsage;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.spec.NodeName;
 
 /** {@code pcctl top}. */
@@ -45,11 +45,11 @@ final class TopCommand {
 
   private static ExitCode run(Invocation cli) {
     if (cli.isSet(NO_STREAM) || !cli.printsTables() || !cli.console().isTerminal()) {
-      return cli.query(ApiEndpoints.GET_USAGE.call(), TopCommand::tables);
+      return cli.query(MonitoringApi.GET_USAGE.call(), TopCommand::tables);
     }
     ProgressDisplay display = new ProgressDisplay(cli.console(), OutputFormat.TABLE);
     while (!cli.out().checkError() && !Thread.currentThread().isInterrupted()) {
-      display.show(screen(cli.send(ApiEndpoints.GET_USAGE), cli.console()));
+      display.show(screen(cli.send(MonitoringApi.GET_USAGE), cli.console()));
       LockSupport.parkNanos(REFRESH_INTERVAL.toNanos());
     }
     return ExitCode.SUCCESS;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.AgentExecRequest;
-import org.personalcontainers.core.api.ExecRequest;
+import org.personalcontainers.core.api.workload.AgentExecRequest;
+import org.personalcontainers.core.api.workload.ExecRequest;
 import org.personalcontainers.manager.api.FakeExecAgent;
 
 @Timeout(120)

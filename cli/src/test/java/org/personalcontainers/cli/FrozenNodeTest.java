@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
@@ -35,7 +35,7 @@ final class FrozenNodeTest {
     ManagerApi api = apiFixture.api();
     RequestHandler manager =
         request -> {
-          if (request.path().equals(ApiEndpoints.GET_STATUS.path()) && actions.hasNext()) {
+          if (request.path().equals(MonitoringApi.GET_STATUS.path()) && actions.hasNext()) {
             actions.next().run();
           }
           return api.handle(request);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.api.workload.UploadResult;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.json.DataUsage;

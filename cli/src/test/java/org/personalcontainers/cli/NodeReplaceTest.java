@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.Ledger;

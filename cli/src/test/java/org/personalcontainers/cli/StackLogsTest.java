@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 

@@ -26,7 +26,7 @@ import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.stack.StackProgressWatcher;
-import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.OptionalInt;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
-import org.personalcontainers.core.api.AgentExecRequest;
-import org.personalcontainers.core.api.ExecInput;
-import org.personalcontainers.core.api.ExecRequest;
+import org.personalcontainers.core.api.workload.AgentExecRequest;
+import org.personalcontainers.core.api.workload.ExecInput;
+import org.personalcontainers.core.api.workload.ExecRequest;
 import org.personalcontainers.transport.http.StreamedResponse;
 
 /**

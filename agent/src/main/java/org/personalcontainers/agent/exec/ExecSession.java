@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.personalcontainers.agent.docker.DockerExec;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.api.ExecEvent;
-import org.personalcontainers.core.api.ExecInput;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.ExecEvent;
+import org.personalcontainers.core.api.workload.ExecInput;
+import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.transport.http.StreamedResponse;
 
 /**

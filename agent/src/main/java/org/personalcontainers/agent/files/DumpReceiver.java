@@ -7,7 +7,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.personalcontainers.core.api.ImportMessages;
+import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.DatabaseScripts;

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.personalcontainers.core.api.FileTransfers;
-import org.personalcontainers.core.api.ImportMessages;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.workload.FileTransfers;
+import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.transport.agent.MountedPath;
 
 /** Passes the chunks of an upload to its program, and reports the result to the client. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.personalcontainers.core.api.StackLogs.Line;
+import org.personalcontainers.core.api.workload.StackLogs.Line;
 
 /** Collects lines from concurrently read log streams, up to the size of one response. */
 final class LogBuffer {

@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.UploadPiece;
-import org.personalcontainers.core.api.UploadPiece.UploadEntry;
-import org.personalcontainers.core.api.UploadResult.Difference;
-import org.personalcontainers.core.api.UploadResult.UploadState;
+import org.personalcontainers.core.api.workload.UploadPiece;
+import org.personalcontainers.core.api.workload.UploadPiece.UploadEntry;
+import org.personalcontainers.core.api.workload.UploadResult.Difference;
+import org.personalcontainers.core.api.workload.UploadResult.UploadState;
 
 /**
  * Assembles an upload in the volume's private directory, and then renames it to its path.

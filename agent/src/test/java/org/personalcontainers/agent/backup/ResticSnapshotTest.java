@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.RepositoryListing;
+import org.personalcontainers.core.api.storage.RepositoryListing;
 import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackupJob;

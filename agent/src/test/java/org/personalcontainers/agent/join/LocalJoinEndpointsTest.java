@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.IpAddress;

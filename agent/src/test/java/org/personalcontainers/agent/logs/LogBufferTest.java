@@ -7,8 +7,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.logs.LogBuffer.Demand;
 import org.personalcontainers.agent.logs.LogBuffer.OverflowPolicy;
-import org.personalcontainers.core.api.StackLogs.Line;
-import org.personalcontainers.core.api.StackLogs.Stream;
+import org.personalcontainers.core.api.workload.StackLogs.Line;
+import org.personalcontainers.core.api.workload.StackLogs.Stream;
 import org.personalcontainers.core.compose.ServiceName;
 
 /** Tests the size limits. */

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.logs.LogEndpoint.LogCursor;
-import org.personalcontainers.core.api.StackLogs.Line;
-import org.personalcontainers.core.api.StackLogs.Stream;
+import org.personalcontainers.core.api.workload.StackLogs.Line;
+import org.personalcontainers.core.api.workload.StackLogs.Stream;
 import org.personalcontainers.core.compose.ServiceName;
 
 /** Tests how a client's position is tracked and encoded. */

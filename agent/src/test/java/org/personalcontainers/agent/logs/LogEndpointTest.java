@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.logs.LogEndpoint.LogSourceResolver;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;

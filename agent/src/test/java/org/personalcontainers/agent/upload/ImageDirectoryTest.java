@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.upload.ImageLoader.ImageDirectory;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.GzipCodec;
 

@@ -19,9 +19,9 @@ import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.AlertList;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.monitoring.AlertList;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.SpellingSuggester;
@@ -77,7 +77,7 @@ public final class AlertCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    AlertList response = cli.send(ApiEndpoints.LIST_ALERTS);
+    AlertList response = cli.send(MonitoringApi.LIST_ALERTS);
     String none = "No alert channel is configured. Add one under alerts: with pcctl cluster edit";
     return cli.print(
         response,
@@ -139,7 +139,7 @@ public final class AlertCommands {
   private static ExitCode test(Invocation cli) {
     boolean dryRun = cli.isDryRun();
     AlertList.TestResult result =
-        cli.send(ApiEndpoints.TEST_ALERTS.with(ApiParameters.DRY_RUN, dryRun));
+        cli.send(MonitoringApi.TEST_ALERTS.with(ApiParameters.DRY_RUN, dryRun));
     TextTable table = channels(result.channels(), dryRun ? "Would be sent" : "Sent");
     cli.print(result, table);
     return result.channels().stream().allMatch(channel -> channel.error().isEmpty())
@@ -165,7 +165,7 @@ public final class AlertCommands {
     boolean dryRun = cli.isDryRun();
     AlertList.Mute mute =
         cli.send(
-            ApiEndpoints.MUTE_ALERT
+            MonitoringApi.MUTE_ALERT
                 .call(new AlertList.MuteRequest(duration.toSeconds()))
                 .with(ApiParameters.FINDING_CODE, code)
                 .with(ApiParameters.DRY_RUN, dryRun));
@@ -191,7 +191,7 @@ public final class AlertCommands {
     FindingCode code = code(cli);
     boolean dryRun = cli.isDryRun();
     cli.send(
-        ApiEndpoints.UNMUTE_ALERT
+        MonitoringApi.UNMUTE_ALERT
             .with(ApiParameters.FINDING_CODE, code)
             .with(ApiParameters.DRY_RUN, dryRun));
     String message = (dryRun ? "Would unmute " : "Unmuted ") + code + ".";

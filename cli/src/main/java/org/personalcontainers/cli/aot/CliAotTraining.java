@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import org.personalcontainers.cli.Main;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
-import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.json.JsonCodec;
 
 /**

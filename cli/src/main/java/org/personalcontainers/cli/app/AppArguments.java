@@ -11,7 +11,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.stack.AccessOptions;
 import org.personalcontainers.cli.stack.EnvFileLoader;
 import org.personalcontainers.cli.stack.StackChangeFlow;
-import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.api.workload.StackSource;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;

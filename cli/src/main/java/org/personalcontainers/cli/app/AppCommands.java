@@ -17,9 +17,9 @@ import org.personalcontainers.cli.stack.LogViewer;
 import org.personalcontainers.cli.stack.StackChangeFlow;
 import org.personalcontainers.cli.stack.StackKind;
 import org.personalcontainers.cli.stack.StackTables;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.spec.StackName;
@@ -103,7 +103,7 @@ public final class AppCommands {
             Optional.of(image),
             () -> arguments.fetchSource(name).app(name).map(AppSpec::logins).orElse(List.of()));
     var call =
-        ApiEndpoints.DEPLOY_APP
+        WorkloadApi.DEPLOY_APP
             .call(change)
             .with(ApiParameters.OVERWRITE, arguments.isSet(AppOptions.NAME));
     return StackChangeFlow.deployApp(name, call, cli);
@@ -117,7 +117,7 @@ public final class AppCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    StackList all = cli.send(ApiEndpoints.LIST_STACKS);
+    StackList all = cli.send(WorkloadApi.LIST_STACKS);
     StackList apps = all.filter(StackTables::isApp);
     return cli.print(apps, listTable(apps));
   }
@@ -189,12 +189,12 @@ public final class AppCommands {
     AppSpec current = AppArguments.valid(() -> arguments.fetchSource(name).requireApp(name));
     if (!cli.hasArgument(1) && !AppOptions.hasUpdateOption(cli)) {
       return StackChangeFlow.runNamed(
-          cli, StackChangeFlow.Goal.RUNNING, ApiEndpoints.UPDATE_STACK_IMAGES);
+          cli, StackChangeFlow.Goal.RUNNING, WorkloadApi.UPDATE_STACK_IMAGES);
     }
     AppChange change = arguments.toChange(cli.findArgument(1), current::logins);
     return arguments.isSet(AppOptions.SHOW)
         ? arguments.show(() -> change.applyTo(current))
-        : StackChangeFlow.deployApp(name, ApiEndpoints.UPDATE_APP.call(change), cli);
+        : StackChangeFlow.deployApp(name, WorkloadApi.UPDATE_APP.call(change), cli);
   }
 
   private static CliCommand removeCommand() {
@@ -206,6 +206,6 @@ public final class AppCommands {
   }
 
   private static ExitCode remove(Invocation cli) {
-    return StackChangeFlow.runNamed(cli, StackChangeFlow.Goal.STOPPED, ApiEndpoints.REMOVE_STACK);
+    return StackChangeFlow.runNamed(cli, StackChangeFlow.Goal.STOPPED, WorkloadApi.REMOVE_STACK);
   }
 }

@@ -16,14 +16,14 @@ import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.operation.RestoreFlow;
 import org.personalcontainers.cli.output.BackupTables;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BackupList;
-import org.personalcontainers.core.api.BackupMessages;
-import org.personalcontainers.core.api.BackupStatus;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.FileListing;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.control.OperationList;
+import org.personalcontainers.core.api.storage.BackupList;
+import org.personalcontainers.core.api.storage.BackupMessages;
+import org.personalcontainers.core.api.storage.BackupStatus;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.workload.FileListing;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
@@ -86,7 +86,7 @@ public final class BackupCommands {
     if (text.matches("[0-9a-f]{8}")) {
       return new BackupId(text);
     }
-    return cli.send(ApiEndpoints.LIST_BACKUPS).backups().stream()
+    return cli.send(StorageApi.LIST_BACKUPS).backups().stream()
         .filter(
             it ->
                 it.stack().map(StackName::value).equals(Optional.of(text))
@@ -127,15 +127,15 @@ public final class BackupCommands {
             new TimeZoneName(ZoneId.systemDefault().getId()));
     if (cli.isDryRun()) {
       String repository =
-          cli.send(ApiEndpoints.SET_UP_BACKUPS.call(setup).dryRun()).repository().value();
+          cli.send(StorageApi.SET_UP_BACKUPS.call(setup).dryRun()).repository().value();
       return cli.printMessage(
           "repository",
           repository,
           "Would set up backups to " + repository + ", which is reachable");
     }
-    printSheet(cli.send(ApiEndpoints.SET_UP_BACKUPS.call(setup)), cli);
+    printSheet(cli.send(StorageApi.SET_UP_BACKUPS.call(setup)), cli);
     OperationList started =
-        cli.send(ApiEndpoints.START_BACKUPS.call(new BackupMessages.Selection(List.of())));
+        cli.send(StorageApi.START_BACKUPS.call(new BackupMessages.Selection(List.of())));
     OperationWatcher watcher = new OperationWatcher(cli);
     if (!cli.printsTables()) {
       return cli.isSet(CliOptions.NO_WAIT)
@@ -162,8 +162,7 @@ public final class BackupCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    BackupStatus status =
-        cli.send(ApiEndpoints.GET_BACKUP_STATUS.with(ApiParameters.COVERAGE, true));
+    BackupStatus status = cli.send(StorageApi.GET_BACKUP_STATUS.with(ApiParameters.COVERAGE, true));
     String summary =
         status
             .settings()
@@ -220,7 +219,7 @@ public final class BackupCommands {
 
   private static ExitCode history(Invocation cli) {
     boolean all = cli.isSet(ALL);
-    BackupList list = cli.send(ApiEndpoints.LIST_BACKUPS.with(ApiParameters.ALL_CLUSTERS, all));
+    BackupList list = cli.send(StorageApi.LIST_BACKUPS.with(ApiParameters.ALL_CLUSTERS, all));
     if (list.unverified() > 0) {
       cli.warn(
           "%d of the repository's backups cannot be verified with this cluster's recovery key, and are not listed"
@@ -249,7 +248,7 @@ public final class BackupCommands {
   private static ExitCode files(Invocation cli) {
     FileListing files =
         cli.send(
-            ApiEndpoints.LIST_BACKUP_FILES
+            StorageApi.LIST_BACKUP_FILES
                 .with(ApiParameters.BACKUP, backup(cli))
                 .withOptional(ApiParameters.BACKUP_PATH, cli.findArgument(1)));
     var rows = TextTable.builder("PATH", "SIZE", "MODIFIED");
@@ -287,7 +286,7 @@ public final class BackupCommands {
   private static ExitCode download(Invocation cli) {
     cli.client()
         .download(
-            ApiEndpoints.DOWNLOAD_BACKUP_FILE
+            StorageApi.DOWNLOAD_BACKUP_FILE
                 .with(ApiParameters.BACKUP, backup(cli))
                 .with(ApiParameters.BACKUP_PATH, cli.argument(1)),
             cli.out());
@@ -338,7 +337,7 @@ public final class BackupCommands {
 
   private static ExitCode changePassword(Invocation cli) {
     String repository =
-        cli.send(ApiEndpoints.CHANGE_BACKUP_PASSWORD.call().dryRun()).repository().value();
+        cli.send(StorageApi.CHANGE_BACKUP_PASSWORD.call().dryRun()).repository().value();
     if (cli.isDryRun()) {
       return cli.printMessage(
           "repository", repository, "Would change the password of " + repository);
@@ -347,7 +346,7 @@ public final class BackupCommands {
         "Change the password of " + repository + "? The old recovery sheet stops working.")) {
       return ExitCode.FAILURE;
     }
-    printSheet(cli.send(ApiEndpoints.CHANGE_BACKUP_PASSWORD), cli);
+    printSheet(cli.send(StorageApi.CHANGE_BACKUP_PASSWORD), cli);
     return ExitCode.SUCCESS;
   }
 
@@ -362,7 +361,7 @@ public final class BackupCommands {
   }
 
   private static ExitCode sheet(Invocation cli) {
-    printSheet(cli.send(ApiEndpoints.READ_BACKUP_CREDENTIALS), cli);
+    printSheet(cli.send(StorageApi.READ_BACKUP_CREDENTIALS), cli);
     return ExitCode.SUCCESS;
   }
 
@@ -420,7 +419,7 @@ public final class BackupCommands {
     private ExitCode run(Invocation cli) {
       List<StackName> stacks =
           Stream.of(cli.arguments(0)).map(name -> CliOptions.parse(name, StackName::new)).toList();
-      var endpoint = tests ? ApiEndpoints.START_RESTORE_TESTS : ApiEndpoints.START_BACKUPS;
+      var endpoint = tests ? StorageApi.START_RESTORE_TESTS : StorageApi.START_BACKUPS;
       if (cli.isDryRun()) {
         OperationList planned =
             cli.send(endpoint.call(new BackupMessages.Selection(stacks)).dryRun());

@@ -11,8 +11,8 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.RestoreFlow;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.BackupMessages;
+import org.personalcontainers.core.api.storage.BackupMessages;
+import org.personalcontainers.core.api.storage.StorageApi;
 
 /** {@code pcctl cluster restore} and {@code pcctl cluster resume}. */
 public final class ClusterRestoreCommands {
@@ -48,7 +48,7 @@ public final class ClusterRestoreCommands {
     var options =
         new BackupMessages.RestoreCluster(
             RepositoryOptions.read(cli, true), cli.option(CLUSTER), before, cli.isSet(KEEP));
-    ExitCode code = new RestoreFlow(cli).run(ApiEndpoints.RESTORE_CLUSTER.call(options));
+    ExitCode code = new RestoreFlow(cli).run(StorageApi.RESTORE_CLUSTER.call(options));
     if (code == ExitCode.SUCCESS && !cli.isDryRun()) {
       cli.hint(
           "Check the stacks with pcctl stack ls. When the original cluster is gone, run: pcctl cluster resume");
@@ -87,7 +87,7 @@ public final class ClusterRestoreCommands {
     if (!cli.confirm("Is the original of cluster " + cli.client().cluster() + " gone for good?")) {
       return ExitCode.FAILURE;
     }
-    cli.send(ApiEndpoints.RESUME_CLUSTER);
+    cli.send(StorageApi.RESUME_CLUSTER);
     return cli.printMessage(
         "cluster",
         cli.client().cluster().value(),

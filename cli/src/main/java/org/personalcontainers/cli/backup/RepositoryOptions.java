@@ -16,7 +16,7 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.declaration.CliCommand;
-import org.personalcontainers.core.api.BackupMessages;
+import org.personalcontainers.core.api.storage.BackupMessages;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.transport.disk.IoErrorText;

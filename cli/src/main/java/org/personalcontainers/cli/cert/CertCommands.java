@@ -14,9 +14,9 @@ import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.CertificateList;
+import org.personalcontainers.core.api.workload.CertificateList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.cert.CertificateDomain;
 
 /** The {@code pcctl cert} command group. */
@@ -47,7 +47,7 @@ public final class CertCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    CertificateList response = cli.send(ApiEndpoints.LIST_CERTIFICATES);
+    CertificateList response = cli.send(WorkloadApi.LIST_CERTIFICATES);
     var rows = TextTable.builder("NAME", "STATUS", "EXPIRES", "INSTALLED", "NEXT ORDER", "MESSAGE");
     response.certificates().forEach(certificate -> rows.add(listRow(certificate)));
     List<TextTable> tables = new ArrayList<>(List.of(rows.build()));
@@ -98,7 +98,7 @@ public final class CertCommands {
     boolean dryRun = cli.isDryRun();
 
     cli.send(
-        ApiEndpoints.RENEW_CERTIFICATE
+        WorkloadApi.RENEW_CERTIFICATE
             .with(ApiParameters.DOMAIN, name)
             .with(ApiParameters.DRY_RUN, dryRun));
     String result =

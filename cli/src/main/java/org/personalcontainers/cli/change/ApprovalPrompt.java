@@ -2,9 +2,9 @@ package org.personalcontainers.cli.change;
 
 import java.util.List;
 import org.personalcontainers.cli.client.Invocation;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.control.ApprovalList;
+import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.step.Impact;
 
 /** Lists, confirms and grants approvals for destructive steps. */
@@ -12,7 +12,7 @@ public record ApprovalPrompt(Invocation cli) {
 
   /** Returns all open approvals, including those that are granted but not yet executed. */
   public List<ApprovalList.Approval> list() {
-    return cli.send(ApiEndpoints.LIST_APPROVALS).approvals();
+    return cli.send(ControlApi.LIST_APPROVALS).approvals();
   }
 
   /** Asks the user for confirmation. Throws if there is no terminal. */
@@ -35,6 +35,6 @@ public record ApprovalPrompt(Invocation cli) {
 
   /** Grants the approval and returns it. */
   public ApprovalList.Approval approve(ApprovalList.Approval approval) {
-    return cli.send(ApiEndpoints.APPROVE.with(ApiParameters.APPROVAL, approval.id()));
+    return cli.send(ControlApi.APPROVE.with(ApiParameters.APPROVAL, approval.id()));
   }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
 

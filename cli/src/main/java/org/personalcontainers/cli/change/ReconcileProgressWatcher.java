@@ -7,9 +7,9 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.control.PlanResponse;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 
 /**
  * Shows the progress of reconciliation: one live line per node on a terminal, otherwise one line
@@ -55,7 +55,7 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
     this.resumeHint =
         "The cluster continues in the background. To resume watching, run: %s"
             .formatted(client.withContext("pcctl cluster status --watch"));
-    this.poller = new LongPoller<>(client, ApiEndpoints.GET_STATUS.call(), progress, resumeHint);
+    this.poller = new LongPoller<>(client, MonitoringApi.GET_STATUS.call(), progress, resumeHint);
     this.interruptNotice = new InterruptNotice(progress, resumeHint);
   }
 

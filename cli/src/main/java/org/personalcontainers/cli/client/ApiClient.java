@@ -17,13 +17,13 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.UnknownOutcomeHint;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterName;
@@ -153,7 +153,7 @@ public final class ApiClient implements AutoCloseable {
    * contexts.
    */
   public ClusterName cluster() {
-    return send(ApiEndpoints.GET_CLUSTER).cluster();
+    return send(ClusterApi.GET_CLUSTER).cluster();
   }
 
   /** Returns empty if the resource does not exist or there is no cluster. */

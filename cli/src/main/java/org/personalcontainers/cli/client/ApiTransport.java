@@ -3,7 +3,7 @@ package org.personalcontainers.cli.client;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.StreamedResponse;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.disk.DurableFile;
 import org.personalcontainers.transport.http.BoundedHttpClient;
@@ -125,7 +125,7 @@ public record ClusterContext(Path directory) {
   /** Discovers the other managers. If this fails, the next status request discovers them. */
   public void discoverManagers(CliConsole console) {
     try (ApiClient client = open(console)) {
-      client.send(ApiEndpoints.GET_STATUS);
+      client.send(MonitoringApi.GET_STATUS);
     } catch (CliException ignored) {
       // The context is still usable.
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.Enrollment;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.Enrollment;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ExpectedPeer;
@@ -60,7 +60,7 @@ public final class EnrollmentClient {
       ApiClient client, EnrollmentCode code, TlsChannelBinding exporter, TlsIdentity unenrolled) {
     String proof = EnrollmentCode.userProof(code.verifier(), exporter, unenrolled.publicKey());
     return client.send(
-        ApiEndpoints.REDEEM_ENROLLMENT.call(new Enrollment.RedeemRequest(code.id(), proof)));
+        AccessApi.REDEEM_ENROLLMENT.call(new Enrollment.RedeemRequest(code.id(), proof)));
   }
 
   private static void verifyCluster(

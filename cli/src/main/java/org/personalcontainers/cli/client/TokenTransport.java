@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.Map;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.ExpectedPeer;

@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import org.personalcontainers.cli.change.PlanTables;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.BootstrapMessages.Candidates;
-import org.personalcontainers.core.api.BootstrapMessages.JoinRequest;
-import org.personalcontainers.core.api.BootstrapMessages.MissingNode;
-import org.personalcontainers.core.api.BootstrapMessages.MissingReason;
-import org.personalcontainers.core.api.BootstrapMessages.Preview;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Candidates;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.JoinRequest;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.MissingNode;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.MissingReason;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Preview;
 
 /** Formats the bootstrap preview that is shown before the confirmation prompt. */
 final class BootstrapTables {

@@ -17,14 +17,15 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BootstrapMessages.Candidates;
-import org.personalcontainers.core.api.BootstrapMessages.Preview;
-import org.personalcontainers.core.api.BootstrapMessages.Request;
-import org.personalcontainers.core.api.BootstrapMessages.Result;
-import org.personalcontainers.core.api.ClusterInfo;
-import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Candidates;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Preview;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Request;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Result;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.ClusterInfo;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.FloatingAddress;
@@ -154,7 +155,7 @@ record ClusterBootstrapCommand(boolean adopt) {
 
   /** Fails if the manager has just started and has not loaded its state yet. */
   private static Optional<ClusterInfo> findCluster(ApiClient manager) {
-    return manager.find(ApiEndpoints.GET_CLUSTER.call());
+    return manager.find(ClusterApi.GET_CLUSTER.call());
   }
 
   /**
@@ -206,10 +207,9 @@ record ClusterBootstrapCommand(boolean adopt) {
   private static boolean matchesExistingSpec(ApiClient manager, Optional<String> yaml) {
     Optional<String> first =
         manager
-            .find(ApiEndpoints.GET_REVISION.with(ApiParameters.REVISION, 1L))
+            .find(ControlApi.GET_REVISION.with(ApiParameters.REVISION, 1L))
             .map(RevisionList.Revision::yaml);
-    return yaml.equals(first)
-        || yaml.equals(Optional.of(manager.send(ApiEndpoints.GET_SPEC).yaml()));
+    return yaml.equals(first) || yaml.equals(Optional.of(manager.send(ControlApi.GET_SPEC).yaml()));
   }
 
   private void rejectBootstrap(String reason, String hint) {
@@ -292,7 +292,7 @@ record ClusterBootstrapCommand(boolean adopt) {
 
   private Preview sendDryRun(ApiClient manager, Request request) {
     return manager.send(
-        (adopt ? ApiEndpoints.PLAN_ADOPTION : ApiEndpoints.PLAN_BOOTSTRAP).call(request));
+        (adopt ? ClusterApi.PLAN_ADOPTION : ClusterApi.PLAN_BOOTSTRAP).call(request));
   }
 
   /** Bootstraps with exactly the spec that the user confirmed. */
@@ -343,7 +343,7 @@ record ClusterBootstrapCommand(boolean adopt) {
   }
 
   private Result sendBootstrap(ApiClient manager, Request request) {
-    return manager.send((adopt ? ApiEndpoints.ADOPT : ApiEndpoints.BOOTSTRAP).call(request));
+    return manager.send((adopt ? ClusterApi.ADOPT : ClusterApi.BOOTSTRAP).call(request));
   }
 
   private static ExitCode watchResult(

@@ -15,11 +15,13 @@ import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.operation.MaintenanceCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.ApprovalList;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.DynamicDnsStatus;
-import org.personalcontainers.core.api.MaintenanceStatus;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.DynamicDnsStatus;
+import org.personalcontainers.core.api.cluster.MaintenanceStatus;
+import org.personalcontainers.core.api.control.ApprovalList;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.spec.IpAddress;
 
@@ -132,7 +134,7 @@ public final class ClusterCommands {
   }
 
   private static ExitCode dns(Invocation cli) {
-    DynamicDnsStatus status = cli.send(ApiEndpoints.GET_DYNAMIC_DNS);
+    DynamicDnsStatus status = cli.send(ClusterApi.GET_DYNAMIC_DNS);
     cli.print(status, dnsTables(status));
     return status.errors().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
   }
@@ -173,7 +175,7 @@ public final class ClusterCommands {
   }
 
   private static ExitCode updates(Invocation cli) {
-    MaintenanceStatus status = cli.send(ApiEndpoints.GET_MAINTENANCE);
+    MaintenanceStatus status = cli.send(ClusterApi.GET_MAINTENANCE);
     var rows = TextTable.builder("NODE", "VERSION", "AVAILABLE", "PACKAGE UPDATES", "REBOOT");
     status
         .updates()
@@ -214,7 +216,7 @@ public final class ClusterCommands {
   }
 
   private static ExitCode approvals(Invocation cli) {
-    ApprovalList response = cli.send(ApiEndpoints.LIST_APPROVALS);
+    ApprovalList response = cli.send(ControlApi.LIST_APPROVALS);
     if (response.approvals().isEmpty()) {
       return cli.print(response, TextTable.ofRow("No pending approvals."));
     }
@@ -296,7 +298,7 @@ public final class ClusterCommands {
 
   private static ExitCode status(Invocation cli) {
     if (!cli.isSet(WATCH)) {
-      ClusterStatus response = cli.client().sendWithin(TIME_LIMIT, ApiEndpoints.GET_STATUS.call());
+      ClusterStatus response = cli.client().sendWithin(TIME_LIMIT, MonitoringApi.GET_STATUS.call());
       cli.print(response, statusTables(response));
       return response.health().health() == HealthState.HEALTHY
           ? ExitCode.SUCCESS
@@ -306,7 +308,7 @@ public final class ClusterCommands {
         new ReconcileProgressWatcher(cli.client(), cli.console(), cli.format())) {
       ExitCode code = watch.awaitConvergence(0);
       if (!cli.printsTables()) {
-        ClusterStatus last = cli.send(ApiEndpoints.GET_STATUS);
+        ClusterStatus last = cli.send(MonitoringApi.GET_STATUS);
         cli.print(last, statusTables(last));
       }
       return code;

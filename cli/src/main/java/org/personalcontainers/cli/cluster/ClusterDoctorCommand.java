@@ -14,9 +14,9 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.FindingLines;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.cluster.BootstrapMessages;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.doctor.DiagnosticCheck;
 import org.personalcontainers.core.doctor.DiagnosticReport;
@@ -74,7 +74,7 @@ final class ClusterDoctorCommand {
     try (ApiClient manager = found.get().withoutRetries()) {
       DiagnosticReport report;
       try {
-        report = manager.send(ApiEndpoints.RUN_DIAGNOSTICS);
+        report = manager.send(MonitoringApi.RUN_DIAGNOSTICS);
       } catch (CliException e) {
         if (e.code() != ExitCode.UNREACHABLE) {
           throw e;
@@ -94,7 +94,7 @@ final class ClusterDoctorCommand {
     List<DiagnosticResult> results = new ArrayList<>(report.results());
     Optional<HealthReport> health = Optional.empty();
     try {
-      health = Optional.of(manager.send(ApiEndpoints.GET_HEALTH));
+      health = Optional.of(manager.send(MonitoringApi.GET_HEALTH));
     } catch (CliException e) {
       results.add(
           MANAGER.failed(
@@ -104,13 +104,13 @@ final class ClusterDoctorCommand {
     return finish(
         new DoctorResult(results, health),
         bundle -> {
-          bundle.add("cluster", () -> manager.send(ApiEndpoints.GET_SUPPORT_FILES));
+          bundle.add("cluster", () -> manager.send(MonitoringApi.GET_SUPPORT_FILES));
           for (NodeName node : report.nodes()) {
             bundle.add(
                 "nodes/" + node,
                 () ->
                     manager.send(
-                        ApiEndpoints.GET_NODE_SUPPORT_FILES.with(ApiParameters.NODE, node)));
+                        MonitoringApi.GET_NODE_SUPPORT_FILES.with(ApiParameters.NODE, node)));
           }
         },
         cli);

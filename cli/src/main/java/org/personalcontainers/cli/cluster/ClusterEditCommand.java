@@ -17,9 +17,9 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.ApplySpecResult;
-import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.SpecRevision;
 
 /** {@code pcctl cluster edit}. */
 final class ClusterEditCommand {
@@ -49,7 +49,7 @@ final class ClusterEditCommand {
   }
 
   private static ExitCode run(Invocation cli) {
-    SpecRevision current = cli.send(ApiEndpoints.GET_SPEC);
+    SpecRevision current = cli.send(ControlApi.GET_SPEC);
     Path file = writeTempFile(current);
     openEditor(file, cli.console());
     String yaml = read(file);
@@ -95,7 +95,7 @@ final class ClusterEditCommand {
   /** Returns the current spec, or the original one if the manager is unavailable. */
   private static SpecRevision latestSpec(ApiClient client, SpecRevision original) {
     try {
-      return client.send(ApiEndpoints.GET_SPEC);
+      return client.send(ControlApi.GET_SPEC);
     } catch (CliException unavailable) {
       return original;
     }

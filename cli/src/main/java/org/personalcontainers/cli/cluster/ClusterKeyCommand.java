@@ -17,10 +17,10 @@ import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BootstrapMessages.Candidates;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Candidates;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
@@ -79,14 +79,14 @@ final class ClusterKeyCommand {
     }
     try (ApiClient client = manager.get()) {
       // A bootstrap that was canceled or only previewed leaves a manager without a cluster.
-      if (client.find(ApiEndpoints.GET_CLUSTER.call()).isEmpty()) {
+      if (client.find(ClusterApi.GET_CLUSTER.call()).isEmpty()) {
         return createFirstKey(resolver, cli);
       }
       JoinKeyOptions.warnIfOpen(cli);
       if (cli.isDryRun()) {
         return printDryRun(describeLimits(request.uses(), request.ttl()), cli);
       }
-      JoinKeyList.Created created = client.send(ApiEndpoints.CREATE_JOIN_KEY.call(request));
+      JoinKeyList.Created created = client.send(ClusterApi.CREATE_JOIN_KEY.call(request));
       TextTable table =
           new TextTable(
               List.of(
@@ -147,7 +147,7 @@ final class ClusterKeyCommand {
   }
 
   private static ExitCode list(Invocation cli) {
-    JoinKeyList keys = cli.send(ApiEndpoints.LIST_JOIN_KEYS);
+    JoinKeyList keys = cli.send(ClusterApi.LIST_JOIN_KEYS);
     return cli.print(keys, table(keys));
   }
 
@@ -188,7 +188,7 @@ final class ClusterKeyCommand {
     if (!cli.confirm(question)) {
       return ExitCode.FAILURE;
     }
-    cli.send(ApiEndpoints.REVOKE_JOIN_KEY.with(ApiParameters.JOIN_KEY, key.id()));
+    cli.send(ClusterApi.REVOKE_JOIN_KEY.with(ApiParameters.JOIN_KEY, key.id()));
     JoinKeyList.Key revoked =
         new JoinKeyList.Key(
             key.id(), JoinKeyList.State.REVOKED, key.expiresInSeconds(), key.uses());
@@ -201,7 +201,7 @@ final class ClusterKeyCommand {
   }
 
   private static JoinKeyList.Key findKey(ApiClient client, String id) {
-    return client.send(ApiEndpoints.LIST_JOIN_KEYS).keys().stream()
+    return client.send(ClusterApi.LIST_JOIN_KEYS).keys().stream()
         .filter(key -> key.id().value().equals(id))
         .findFirst()
         .orElseThrow(

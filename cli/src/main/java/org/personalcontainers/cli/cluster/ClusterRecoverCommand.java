@@ -12,9 +12,9 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.RecoveryDiagnosis;
-import org.personalcontainers.core.api.RecoveryResult;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
+import org.personalcontainers.core.api.cluster.RecoveryResult;
 import org.personalcontainers.core.json.JsonCodec;
 
 /** {@code pcctl cluster recover}. */
@@ -46,13 +46,13 @@ final class ClusterRecoverCommand {
 
   private static ExitCode run(Invocation cli) {
     boolean dryRun = cli.isDryRun();
-    RecoveryDiagnosis diagnosis = cli.send(ApiEndpoints.DIAGNOSE_RECOVERY);
+    RecoveryDiagnosis diagnosis = cli.send(ClusterApi.DIAGNOSE_RECOVERY);
     boolean needsCheck = !dryRun && !cli.isSet(ALLOW_UNCHECKED);
     if (needsCheck && isUnchecked(diagnosis)) {
       cli.err().println("Waiting for the remaining bricks to be checked...");
       cli.err().flush();
       diagnosis =
-          awaitCheck(() -> cli.send(ApiEndpoints.DIAGNOSE_RECOVERY), CHECK_TIMEOUT, CHECK_INTERVAL);
+          awaitCheck(() -> cli.send(ClusterApi.DIAGNOSE_RECOVERY), CHECK_TIMEOUT, CHECK_INTERVAL);
     }
     RecoveryText text = new RecoveryText(diagnosis);
     ResponseOutput<RecoveryDiagnosis> output =
@@ -103,7 +103,7 @@ final class ClusterRecoverCommand {
   private static ExitCode resume(Invocation cli) {
     try (ReconcileProgressWatcher watch =
         new ReconcileProgressWatcher(cli.client(), cli.console(), cli.format())) {
-      RecoveryResult result = cli.send(ApiEndpoints.RECOVER);
+      RecoveryResult result = cli.send(ClusterApi.RECOVER);
       cli.print(result);
       return watch.awaitConvergence(result.revision());
     }
@@ -112,7 +112,7 @@ final class ClusterRecoverCommand {
   private static ExitCode rebuild(RecoveryDiagnosis diagnosis, Invocation cli) {
     RecoveryDiagnosis.Rebuilt result =
         cli.send(
-            ApiEndpoints.REBUILD_STORE.call(
+            ClusterApi.REBUILD_STORE.call(
                 cli.isSet(ALLOW_UNCHECKED)
                     ? diagnosis.confirmation().withUncheckedVolumesAllowed()
                     : diagnosis.confirmation()));

@@ -9,9 +9,9 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.MaintenanceStatus;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.MaintenanceStatus;
+import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 
 /** {@code pcctl cluster selftest}. */
@@ -37,7 +37,7 @@ final class ClusterSelfTestCommand {
   private static ExitCode run(Invocation cli) {
     ExitCode code = ExitCode.SUCCESS;
     if (!cli.isSet(LAST)) {
-      MaintenanceStatus.Started started = cli.sendOrPreview(ApiEndpoints.START_SELF_TEST.call());
+      MaintenanceStatus.Started started = cli.sendOrPreview(ClusterApi.START_SELF_TEST.call());
       started.warnings().forEach(cli::warn);
       OperationList.Item operation = started.operations().getFirst();
       if (cli.isDryRun()) {
@@ -45,7 +45,7 @@ final class ClusterSelfTestCommand {
       }
       code = OperationWatcher.exitCode(new OperationWatcher(cli).follow(operation.id()));
     }
-    DiagnosticReport report = cli.send(ApiEndpoints.GET_SELF_TEST);
+    DiagnosticReport report = cli.send(ClusterApi.GET_SELF_TEST);
     if (report.results().isEmpty()) {
       throw CliException.failed("the cluster has no recent self-test")
           .withHint("To start one, run: pcctl cluster selftest");

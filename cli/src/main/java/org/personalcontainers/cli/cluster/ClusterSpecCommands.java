@@ -21,13 +21,14 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult;
-import org.personalcontainers.core.api.PlanResponse;
-import org.personalcontainers.core.api.RevisionList;
-import org.personalcontainers.core.api.SetVipRequest;
-import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.SetVipRequest;
+import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.PlanResponse;
+import org.personalcontainers.core.api.control.RevisionList;
+import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.core.json.JsonValue;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -85,7 +86,7 @@ final class ClusterSpecCommands {
 
   /** With {@code --file}, this is skipped, so the command needs no daemon. */
   private static ClusterSpecFile fetchSpec(Invocation cli) {
-    SpecRevision current = cli.send(ApiEndpoints.GET_SPEC);
+    SpecRevision current = cli.send(ControlApi.GET_SPEC);
     return ClusterSpecFile.ofText("revision " + current.revision(), current.yaml());
   }
 
@@ -108,7 +109,7 @@ final class ClusterSpecCommands {
     Optional<String> yaml =
         cli.option(FILE)
             .map(name -> ClusterSpecFile.load(name, cli.console().in()).validatedText());
-    PlanResponse plan = cli.send(ApiEndpoints.PLAN_SPEC.call(new PlanResponse.Request(yaml)));
+    PlanResponse plan = cli.send(ControlApi.PLAN_SPEC.call(new PlanResponse.Request(yaml)));
     return cli.print(plan, PlanTables.tables(plan));
   }
 
@@ -144,7 +145,7 @@ final class ClusterSpecCommands {
   private static ApiCall<?, ApplySpecResult> applyRequest(
       Invocation cli, String yaml, String reason) {
     if (!cli.isSet(REVISION)) {
-      long latest = cli.send(ApiEndpoints.GET_CLUSTER).revision();
+      long latest = cli.send(ClusterApi.GET_CLUSTER).revision();
       return SpecUpdateRequests.withoutBaseRevision(yaml, latest, reason);
     }
     long baseRevision = SpecUpdateRequests.parseNumber(REVISION, cli.option(REVISION, ""));
@@ -166,7 +167,7 @@ final class ClusterSpecCommands {
 
   private static ExitCode vip(Invocation cli) {
     SetVipRequest request = new SetVipRequest(parseVip(cli.argument(0)));
-    return new SpecChangeFlow(cli).execute(ApiEndpoints.SET_VIP.call(request));
+    return new SpecChangeFlow(cli).execute(ClusterApi.SET_VIP.call(request));
   }
 
   private static Optional<IpAddress> parseVip(String text) {
@@ -199,9 +200,9 @@ final class ClusterSpecCommands {
             .map(text -> CliOptions.parse(text, MaintenanceSpec.Window::new));
     TimeZoneName zone =
         CliOptions.parse(cli.option(ZONE, ZoneId.systemDefault().getId()), TimeZoneName::new);
-    boolean prune = cli.send(ApiEndpoints.GET_MAINTENANCE).settings().prune();
+    boolean prune = cli.send(ClusterApi.GET_MAINTENANCE).settings().prune();
     return new SpecChangeFlow(cli)
-        .execute(ApiEndpoints.SET_MAINTENANCE.call(new MaintenanceSpec(window, zone, prune)));
+        .execute(ClusterApi.SET_MAINTENANCE.call(new MaintenanceSpec(window, zone, prune)));
   }
 
   static CliCommand historyCommand() {
@@ -216,7 +217,7 @@ final class ClusterSpecCommands {
   private static ExitCode history(Invocation cli) {
     String revision = cli.argument(0);
     return revision.isEmpty()
-        ? cli.query(ApiEndpoints.LIST_REVISIONS.call(), ClusterSpecCommands::historyTables)
+        ? cli.query(ControlApi.LIST_REVISIONS.call(), ClusterSpecCommands::historyTables)
         : showRevision(SpecUpdateRequests.parseNumber("REVISION", revision), cli);
   }
 
@@ -231,7 +232,7 @@ final class ClusterSpecCommands {
 
   private static ExitCode showRevision(long revision, Invocation cli) {
     RevisionList.Revision entry =
-        cli.send(ApiEndpoints.GET_REVISION.with(ApiParameters.REVISION, revision));
+        cli.send(ControlApi.GET_REVISION.with(ApiParameters.REVISION, revision));
     if (cli.printsTables()) {
       printRevision(entry, cli.console());
     } else {
@@ -262,7 +263,7 @@ final class ClusterSpecCommands {
   }
 
   private static ExitCode rollback(Invocation cli) {
-    long current = cli.send(ApiEndpoints.GET_CLUSTER).revision();
+    long current = cli.send(ClusterApi.GET_CLUSTER).revision();
     return new SpecChangeFlow(cli).execute(rollbackRequest(cli, current));
   }
 
@@ -273,7 +274,7 @@ final class ClusterSpecCommands {
     if (revision < 1) {
       throw CliException.invalidInput("no revision before revision " + current);
     }
-    return ApiEndpoints.ROLLBACK_SPEC.call(new RevisionList.RollbackTarget(revision, current));
+    return ControlApi.ROLLBACK_SPEC.call(new RevisionList.RollbackTarget(revision, current));
   }
 
   /** Prints a cluster spec with all defaults, and the origin of each value. */

@@ -6,7 +6,7 @@ import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.output.HumanDurations;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The options that limit the lifetime and the number of uses of a join key. */

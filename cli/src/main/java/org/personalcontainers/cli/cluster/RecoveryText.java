@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.RecoveryDiagnosis;
+import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Formats the diagnosis of {@code pcctl cluster recover}. */

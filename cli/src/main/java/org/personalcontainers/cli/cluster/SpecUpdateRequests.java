@@ -2,10 +2,10 @@ package org.personalcontainers.cli.cluster;
 
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult;
-import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.SpecRevision;
 
 /** Builds the requests that submit a complete cluster.yml to the manager. */
 final class SpecUpdateRequests {
@@ -17,7 +17,7 @@ final class SpecUpdateRequests {
    * @param revision the revision that the file is based on
    */
   static ApiCall<?, ApplySpecResult> basedOn(String yaml, long revision, String reason) {
-    return ApiEndpoints.APPLY_SPEC
+    return ControlApi.APPLY_SPEC
         .call(new SpecRevision(revision, yaml))
         .with(ApiParameters.REASON, reason);
   }

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.TimingTrace;
-import org.personalcontainers.core.api.TraceEvents;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.TimingTrace;
+import org.personalcontainers.core.api.control.TraceEvents;
 import org.personalcontainers.core.json.JsonCodec;
 
 /**
@@ -75,7 +75,7 @@ final class TraceRecorder {
   private void write(String name, ApiClient manager) {
     List<TimingTrace.Span> all = new ArrayList<>(spans);
     all.add(new TimingTrace.Span(SELF, "total", startedAt, Instant.now()));
-    all.addAll(manager.send(ApiEndpoints.GET_TRACE).spans());
+    all.addAll(manager.send(ControlApi.GET_TRACE).spans());
     all.removeIf(span -> span.start().isBefore(startedAt));
     try {
       Files.writeString(

@@ -17,12 +17,12 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.command.SignalHandlers;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ExecEvent;
-import org.personalcontainers.core.api.ExecInput;
-import org.personalcontainers.core.api.ExecRequest;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.ExecEvent;
+import org.personalcontainers.core.api.workload.ExecInput;
+import org.personalcontainers.core.api.workload.ExecRequest;
+import org.personalcontainers.core.api.workload.StackLogs;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 
 /**
  * Connects the standard streams of pcctl to an exec session. The calling thread prints the output,
@@ -135,7 +135,7 @@ final class ExecClient {
     while (true) {
       ExecInput message = messages.poll(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS);
       ApiCall<ExecInput, ExecInput.Result> send =
-          ApiEndpoints.SEND_EXEC_INPUT
+          WorkloadApi.SEND_EXEC_INPUT
               .call(Objects.requireNonNullElseGet(message, ExecInput.KeepAlive::new))
               .with(ApiParameters.EXEC_SESSION, session);
       Optional<ExecInput.Result> result;

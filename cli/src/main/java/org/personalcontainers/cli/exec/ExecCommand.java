@@ -10,10 +10,11 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ExecEvent;
-import org.personalcontainers.core.api.ExecRequest;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.workload.ExecEvent;
+import org.personalcontainers.core.api.workload.ExecRequest;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
@@ -93,14 +94,14 @@ public record ExecCommand(boolean isApp) {
     ApiCall<ExecRequest, ExecEvent> call;
     try {
       call =
-          ApiEndpoints.EXEC
+          WorkloadApi.EXEC
               .call(request(cli))
               .with(ApiParameters.STACK, new StackName(name(cli, 0)));
     } catch (IllegalArgumentException e) {
       throw CliException.invalidInput(e.getMessage() + "\nUsage: " + synopsis());
     }
     // Selects a reachable manager. The stream and the input must go to the same one.
-    var _ = cli.send(ApiEndpoints.WHOAMI);
+    var _ = cli.send(AccessApi.WHOAMI);
     if (!cli.isDryRun()) {
       return new ExecClient(cli.client(), cli.console(), call).run();
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ExecInput;
+import org.personalcontainers.core.api.workload.ExecInput;
 
 /**
  * The terminal on standard input, in raw mode. Java has no API for this, and a terminal library

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.workload.FileTransfers;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 
 /** Unpacks a path of a mount into a temporary directory, and then moves the files into place. */
 record ArchiveDownload(RemotePath source) {
@@ -77,7 +77,7 @@ record ArchiveDownload(RemotePath source) {
           .cli()
           .client()
           .download(
-              source.call(ApiEndpoints.DOWNLOAD_STACK_FILE).with(ApiParameters.ARCHIVE, true),
+              source.call(WorkloadApi.DOWNLOAD_STACK_FILE).with(ApiParameters.ARCHIVE, true),
               counting);
       counting.close();
       tar.await();

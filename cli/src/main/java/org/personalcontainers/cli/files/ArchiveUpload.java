@@ -10,8 +10,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.workload.FileTransfers;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 
 /** Sends a local file or directory to a mount, as a tar archive in chunks. */
 record ArchiveUpload(RemotePath target) {
@@ -34,7 +34,7 @@ record ArchiveUpload(RemotePath target) {
       UploadSender sender =
           new UploadSender(
               target,
-              target.cli().send(target.call(ApiEndpoints.BEGIN_FILE_UPLOAD).withBody(request)),
+              target.cli().send(target.call(WorkloadApi.BEGIN_FILE_UPLOAD).withBody(request)),
               new CopyProgress(target.cli(), space.bytes()));
       long size = sender.send(tar.output());
       tar.await();

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.workload.FileTransfers;
 
 /** Reads the next chunk of a stream while the caller sends the previous one. */
 final class ReadAhead {

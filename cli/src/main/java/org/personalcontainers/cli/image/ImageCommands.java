@@ -12,9 +12,9 @@ import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.ImageList;
+import org.personalcontainers.core.api.workload.ImageList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.image.ImageReference;
 
 /** The {@code pcctl image} command group. */
@@ -63,7 +63,7 @@ public final class ImageCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    ImageList list = cli.send(ApiEndpoints.LIST_IMAGES);
+    ImageList list = cli.send(WorkloadApi.LIST_IMAGES);
     var rows = TextTable.builder("IMAGE", "SIZE", "AGE", "USED", "NODES");
     for (ImageList.Image image : list.distinct()) {
       rows.add(
@@ -114,7 +114,7 @@ public final class ImageCommands {
   }
 
   private static ExitCode prune(Invocation cli) {
-    ImageList.Pruned plan = cli.send(ApiEndpoints.PRUNE_IMAGES.call().dryRun());
+    ImageList.Pruned plan = cli.send(WorkloadApi.PRUNE_IMAGES.call().dryRun());
     cli.print(plan, new TextTable(plan.images().stream().map(it -> List.of(it.value())).toList()));
     if (plan.images().isEmpty()) {
       cli.err().println("No image can be deleted.");
@@ -122,7 +122,7 @@ public final class ImageCommands {
       if (!cli.confirm("Delete these images in cluster " + cli.client().cluster() + "?")) {
         return ExitCode.FAILURE;
       }
-      cli.send(ApiEndpoints.PRUNE_IMAGES);
+      cli.send(WorkloadApi.PRUNE_IMAGES);
     }
     return ExitCode.SUCCESS;
   }

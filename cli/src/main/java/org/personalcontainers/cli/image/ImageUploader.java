@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.ImageList;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.ImageList;
+import org.personalcontainers.core.api.workload.PushedImage;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.image.ImageReference;
@@ -142,7 +142,7 @@ public record ImageUploader(ApiClient client, CliConsole console) {
     long sent = 0;
     List<ContentHash> missing;
     do {
-      missing = client.send(ApiEndpoints.PUSH_IMAGE.call(image)).chunks();
+      missing = client.send(WorkloadApi.PUSH_IMAGE.call(image)).chunks();
       for (ContentHash hash : missing) {
         byte[] content =
             Optional.ofNullable(chunks.remove(hash))
@@ -153,7 +153,7 @@ public record ImageUploader(ApiClient client, CliConsole console) {
                             .withHint("try again"))
                 .read();
         client.send(
-            ApiEndpoints.PUSH_IMAGE_CHUNK.call(new PushedImage.Chunk(GzipCodec.encode(content))));
+            WorkloadApi.PUSH_IMAGE_CHUNK.call(new PushedImage.Chunk(GzipCodec.encode(content))));
         sent += content.length;
         if (sent % (32 << 20) < content.length) {
           console.err().println(image.name() + ": " + ByteSizes.format(sent) + " sent so far");
@@ -173,7 +173,7 @@ public record ImageUploader(ApiClient client, CliConsole console) {
   private void awaitNodes(ImageReference name) {
     Instant deadline = Instant.now().plus(LOAD_TIMEOUT);
     while (Instant.now().isBefore(deadline)) {
-      ImageList list = client.send(ApiEndpoints.LIST_IMAGES);
+      ImageList list = client.send(WorkloadApi.LIST_IMAGES);
       List<NodeName> loaded = new ArrayList<>();
       boolean waiting = false;
       for (var node : list.nodes().entrySet()) {

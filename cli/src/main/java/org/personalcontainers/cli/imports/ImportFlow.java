@@ -27,12 +27,13 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.stack.StackProgressWatcher;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.DeployStackResult;
-import org.personalcontainers.core.api.ImportMessages;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.ImportMessages;
+import org.personalcontainers.core.api.workload.PushedImage;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.StackName;
@@ -85,7 +86,7 @@ public final class ImportFlow {
   }
 
   private ImportMessages.Status status() {
-    return cli.send(ApiEndpoints.GET_IMPORT.with(ApiParameters.STACK, stack));
+    return cli.send(WorkloadApi.GET_IMPORT.with(ApiParameters.STACK, stack));
   }
 
   private void report(String step) {
@@ -114,7 +115,7 @@ public final class ImportFlow {
           .withHint("choose another name with --name");
     }
     if (isPending && !cli.isDryRun()) {
-      cli.send(call(ApiEndpoints.RESUME_IMPORT, attempt));
+      cli.send(call(WorkloadApi.RESUME_IMPORT, attempt));
       marker.ifPresent(it -> restartSource(name(it)));
     }
     ImportPlan plan = ImportPlan.of(project, stack, cli);
@@ -135,7 +136,7 @@ public final class ImportFlow {
   private void preview(ImportPlan plan, boolean isResumed) {
     DeployStackResult preview =
         cli.send(
-            call(ApiEndpoints.BEGIN_IMPORT, attempt)
+            call(WorkloadApi.BEGIN_IMPORT, attempt)
                 .withBody(plan.request(plan.images().planned(), cli.console()))
                 .dryRun());
     plan.requireStorage(preview);
@@ -144,7 +145,7 @@ public final class ImportFlow {
       cli.print(preview, plan.tables(preview));
     }
     if (!isResumed) {
-      plan.requireSpace(preview, cli.send(ApiEndpoints.GET_VOLUME_STATUS));
+      plan.requireSpace(preview, cli.send(StorageApi.GET_VOLUME_STATUS));
     }
   }
 
@@ -194,14 +195,14 @@ public final class ImportFlow {
     while (true) {
       Map<String, ImageReference> images = plan.images().push(uploader, unavailable, pushed);
       cli.send(
-          call(ApiEndpoints.BEGIN_IMPORT, attempt).withBody(plan.request(images, cli.console())));
+          call(WorkloadApi.BEGIN_IMPORT, attempt).withBody(plan.request(images, cli.console())));
       SortedMap<String, String> errors = awaitPulls();
       if (errors.isEmpty()) {
         return images;
       }
       errors.forEach((image, error) -> cli.warn("no node can pull " + image + ": " + error));
       if (!unavailable.addAll(errors.keySet())
-          || !cli.send(ApiEndpoints.LIST_IMAGES).architectures().contains(project.architecture())) {
+          || !cli.send(WorkloadApi.LIST_IMAGES).architectures().contains(project.architecture())) {
         throw CliException.failed("the nodes cannot get all images; the source was not stopped")
             .withHint("for a private image, run pcctl registry login; then repeat the command");
       }
@@ -277,7 +278,7 @@ public final class ImportFlow {
       throw undo(e, marker, false);
     }
     try {
-      cli.send(call(ApiEndpoints.FINISH_IMPORT, attempt));
+      cli.send(call(WorkloadApi.FINISH_IMPORT, attempt));
       return path;
     } catch (CliException e) {
       throw undo(e, marker, true);
@@ -292,7 +293,7 @@ public final class ImportFlow {
   private CliException undo(CliException cause, String marker, boolean mayBeFinished) {
     try {
       if (mayBeFinished) {
-        cli.send(call(ApiEndpoints.RESUME_IMPORT, newAttempt()));
+        cli.send(call(WorkloadApi.RESUME_IMPORT, newAttempt()));
       }
       restartSource(marker);
       return cause.withHint("The app runs on the source again. To continue, repeat the command.");
@@ -328,7 +329,7 @@ public final class ImportFlow {
     ExitCode code = ExitCode.SUCCESS;
     try {
       DeployStackResult started =
-          cli.send(ApiEndpoints.START_STACK.with(ApiParameters.STACK, stack));
+          cli.send(WorkloadApi.START_STACK.with(ApiParameters.STACK, stack));
       if (!cli.isSet(CliOptions.NO_WAIT)) {
         code =
             new StackProgressWatcher(cli.client(), cli.console(), cli.format(), stack)

@@ -18,13 +18,13 @@ import org.personalcontainers.cli.stack.ComposeVariables;
 import org.personalcontainers.cli.stack.StackChangeFlow;
 import org.personalcontainers.cli.stack.StackPlanText;
 import org.personalcontainers.cli.stack.ValidatedStack;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.api.DeployStackRequest.BindSource;
-import org.personalcontainers.core.api.DeployStackResult;
-import org.personalcontainers.core.api.MountStorage;
-import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.api.storage.VolumeStatusList;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.DeployStackRequest.BindSource;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.MountStorage;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.RequiredFile;
@@ -72,7 +72,7 @@ record ImportPlan(
         throw project.missing(file.path());
       }
     }
-    List<String> architectures = cli.send(ApiEndpoints.LIST_IMAGES).architectures();
+    List<String> architectures = cli.send(WorkloadApi.LIST_IMAGES).architectures();
     boolean changesArchitecture = !architectures.equals(List.of(project.architecture()));
     MountCopyPlanner.Mounts mounts =
         new MountCopyPlanner(

@@ -14,10 +14,10 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.files.CopyProgress;
 import org.personalcontainers.cli.files.RemotePath;
 import org.personalcontainers.cli.files.UploadSender;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.FileTransfers;
-import org.personalcontainers.core.api.ImportMessages;
+import org.personalcontainers.core.api.workload.FileTransfers;
+import org.personalcontainers.core.api.workload.ImportMessages;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.DatabaseScripts;
 import org.personalcontainers.core.compose.PendingImport;
@@ -57,7 +57,7 @@ record MountCopier(Invocation cli, SourceProject project, StackName stack, Pendi
   /** A client sends one request at a time, so the replies need their own. */
   private void passReplies(FileTransfers.Upload upload, Process rsync) {
     var read =
-        ApiEndpoints.READ_IMPORT_UPLOAD
+        WorkloadApi.READ_IMPORT_UPLOAD
             .with(ApiParameters.STACK, stack)
             .with(ApiParameters.NODE, upload.node())
             .with(ApiParameters.UPLOAD, upload.id());
@@ -122,7 +122,7 @@ record MountCopier(Invocation cli, SourceProject project, StackName stack, Pendi
   private FileTransfers.Upload begin(MountCopy copy, ImportMessages.Copy request) {
     return cli.send(
         target(copy)
-            .call(ApiEndpoints.BEGIN_IMPORT_UPLOAD)
+            .call(WorkloadApi.BEGIN_IMPORT_UPLOAD)
             .withBody(request)
             .with(ApiParameters.IMPORT_SOURCE, attempt.source())
             .with(ApiParameters.IMPORT_ATTEMPT, attempt.attempt()));

@@ -1,7 +1,7 @@
 package org.personalcontainers.cli.imports;
 
 import java.util.Optional;
-import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.workload.FileTransfers;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.json.DataUsage;
 

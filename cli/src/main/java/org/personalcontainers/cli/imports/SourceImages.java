@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.image.ImageUploader;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValues;

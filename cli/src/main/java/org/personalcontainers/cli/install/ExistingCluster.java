@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.client.ApiClient;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.JoinKeyList;
-import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
+import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.SwarmRole;
@@ -38,13 +38,13 @@ sealed interface ExistingCluster {
   record ThroughApi(ClusterName name, ApiClient client) implements ExistingCluster {
     @Override
     public NodeList nodes() {
-      return client.send(ApiEndpoints.LIST_NODES);
+      return client.send(ClusterApi.LIST_NODES);
     }
 
     @Override
     public JoinKeyList.Created createKey(Optional<Integer> uses) {
       return client.send(
-          ApiEndpoints.CREATE_JOIN_KEY.call(
+          ClusterApi.CREATE_JOIN_KEY.call(
               new JoinKeyList.CreateRequest(Optional.of(KEY_TTL.toSeconds()), uses)));
     }
 

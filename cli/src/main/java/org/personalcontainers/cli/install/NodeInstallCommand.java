@@ -21,7 +21,7 @@ import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.ssh.SshConnection;
 import org.personalcontainers.cli.ssh.SshOptions;
-import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -135,7 +135,7 @@ public final class NodeInstallCommand {
     try {
       return client.flatMap(
           api ->
-              api.find(ApiEndpoints.GET_CLUSTER.call())
+              api.find(ClusterApi.GET_CLUSTER.call())
                   .map(info -> new ExistingCluster.ThroughApi(info.cluster(), api)));
     } catch (CliException e) {
       throw e.withHint("To prepare a new cluster instead, add " + NEW_CLUSTER + " NAME");

@@ -1,8 +1,8 @@
 package org.personalcontainers.cli.install;
 
-import static org.personalcontainers.core.api.NodeList.Cause.JOIN_KEY_EXHAUSTED;
-import static org.personalcontainers.core.api.NodeList.Cause.JOIN_KEY_EXPIRED;
-import static org.personalcontainers.core.api.NodeList.Cause.NODE_KEY_REVOKED;
+import static org.personalcontainers.core.api.cluster.NodeList.Cause.JOIN_KEY_EXHAUSTED;
+import static org.personalcontainers.core.api.cluster.NodeList.Cause.JOIN_KEY_EXPIRED;
+import static org.personalcontainers.core.api.cluster.NodeList.Cause.NODE_KEY_REVOKED;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,8 +27,8 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.ssh.RemoteShell;
 import org.personalcontainers.cli.ssh.SshOptions;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.cluster.NodeList;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.doctor.UfwRules;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AgentAddress;

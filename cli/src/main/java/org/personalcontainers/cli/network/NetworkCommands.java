@@ -7,8 +7,8 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.NetworkList;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.NetworkList;
 import org.personalcontainers.core.spec.Subnet;
 
 /** The {@code pcctl network} command group. */
@@ -27,7 +27,7 @@ public final class NetworkCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    NetworkList response = cli.send(ApiEndpoints.LIST_NETWORKS);
+    NetworkList response = cli.send(ClusterApi.LIST_NETWORKS);
     var rows = TextTable.builder("NAME", "DRIVER", "SUBNET", "STATUS");
     for (NetworkList.Network network : response.networks()) {
       String subnet = network.subnet().map(Subnet::toString).orElse("-");

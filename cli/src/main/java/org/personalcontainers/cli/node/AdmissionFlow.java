@@ -12,11 +12,12 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.NodeList;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.health.FindingCode;
 
 /**
@@ -72,7 +73,7 @@ record AdmissionFlow(
   /** The health checks give this advice from the third node on. */
   private static ExitCode offerReplication(ApiClient client, CliConsole console) {
     ClusterStatus status =
-        UnreachableRetry.call(console, () -> client.send(ApiEndpoints.GET_STATUS));
+        UnreachableRetry.call(console, () -> client.send(MonitoringApi.GET_STATUS));
     status.health().findings().stream()
         .filter(
             finding ->
@@ -95,7 +96,7 @@ record AdmissionFlow(
    * Returns the revision that includes the new node. The status of earlier revisions is irrelevant.
    */
   private static long revision(ApiClient client) {
-    return client.send(ApiEndpoints.GET_CLUSTER).revision();
+    return client.send(ClusterApi.GET_CLUSTER).revision();
   }
 
   private static String describe(NodeList.PendingNode pendingNode) {
@@ -108,7 +109,7 @@ record AdmissionFlow(
   }
 
   private static NodeList.PendingNode findPendingNode(ApiClient client, String name) {
-    return client.send(ApiEndpoints.LIST_NODES).pending().stream()
+    return client.send(ClusterApi.LIST_NODES).pending().stream()
         .filter(pendingNode -> pendingNode.name().value().equals(name))
         .findFirst()
         .orElseThrow(

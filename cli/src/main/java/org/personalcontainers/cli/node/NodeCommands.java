@@ -24,14 +24,14 @@ import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult;
-import org.personalcontainers.core.api.NodeDetails;
-import org.personalcontainers.core.api.NodeLabelChange;
-import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.api.NodeReplacementResult;
-import org.personalcontainers.core.api.NodeSafety;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.NodeDetails;
+import org.personalcontainers.core.api.cluster.NodeLabelChange;
+import org.personalcontainers.core.api.cluster.NodeList;
+import org.personalcontainers.core.api.cluster.NodeReplacementResult;
+import org.personalcontainers.core.api.cluster.NodeSafety;
+import org.personalcontainers.core.api.control.ApplySpecResult;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
@@ -71,7 +71,7 @@ public final class NodeCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    NodeList response = cli.send(ApiEndpoints.LIST_NODES);
+    NodeList response = cli.send(ClusterApi.LIST_NODES);
     return cli.print(
         response, StatusTables.nodesWithEngine(response.nodes()), pendingNodes(response.pending()));
   }
@@ -100,7 +100,7 @@ public final class NodeCommands {
   }
 
   private static ExitCode show(Invocation cli) {
-    NodeDetails response = cli.send(call(ApiEndpoints.GET_NODE, cli));
+    NodeDetails response = cli.send(call(ClusterApi.GET_NODE, cli));
     List<List<String>> rows = new ArrayList<>();
     rows.add(
         List.of(
@@ -130,7 +130,7 @@ public final class NodeCommands {
 
   private static ExitCode admit(Invocation cli) {
     return new AdmissionFlow(
-            ApiEndpoints.ADMIT_NODE,
+            ClusterApi.ADMIT_NODE,
             "Admit this node to cluster %s?",
             "admitted",
             AdmissionFlow.FollowUp.WATCH)
@@ -167,7 +167,7 @@ public final class NodeCommands {
       return replaceWith(cli);
     }
     return new AdmissionFlow(
-            ApiEndpoints.REPLACE_NODE,
+            ClusterApi.REPLACE_NODE,
             "Replace the node in cluster %s with this machine, revoke the old key, and fill lost bricks again from the other nodes?",
             "replaced",
             AdmissionFlow.FollowUp.REQUEST_APPROVALS)
@@ -176,7 +176,7 @@ public final class NodeCommands {
 
   private static ExitCode replaceWith(Invocation cli) {
     var request =
-        call(ApiEndpoints.REPLACE_NODE_WITH, cli)
+        call(ClusterApi.REPLACE_NODE_WITH, cli)
             .with(ApiParameters.SUCCESSOR, name(cli.option(WITH, "")));
     Optional<ExitCode> stop = new SpecChangeFlow(cli).confirm(cli.send(request.dryRun()).change());
     if (stop.isPresent()) {
@@ -199,7 +199,7 @@ public final class NodeCommands {
   }
 
   private static ExitCode label(Invocation cli) {
-    ApiCall<NodeLabelChange, ApplySpecResult> request = call(ApiEndpoints.LABEL_NODE, cli);
+    ApiCall<NodeLabelChange, ApplySpecResult> request = call(ClusterApi.LABEL_NODE, cli);
     NodeLabelChange labels = parseLabels(cli.arguments(1));
     return execute(request.withBody(labels), cli);
   }
@@ -239,7 +239,7 @@ public final class NodeCommands {
             """)
         .examples("pcctl node drain pi3", "pcctl node drain pi3 --dry-run")
         .add(nodeArgument())
-        .runs(cli -> execute(call(ApiEndpoints.DRAIN_NODE, cli), cli));
+        .runs(cli -> execute(call(ClusterApi.DRAIN_NODE, cli), cli));
   }
 
   private static CliCommand activateCommand() {
@@ -247,7 +247,7 @@ public final class NodeCommands {
         .description("Reverses pcctl node drain.")
         .examples("pcctl node activate pi3", "pcctl node activate pi3 --dry-run")
         .add(nodeArgument())
-        .runs(cli -> execute(call(ApiEndpoints.ACTIVATE_NODE, cli), cli));
+        .runs(cli -> execute(call(ClusterApi.ACTIVATE_NODE, cli), cli));
   }
 
   private static CliCommand safeCommand() {
@@ -265,7 +265,7 @@ public final class NodeCommands {
   }
 
   private static ExitCode safe(Invocation cli) {
-    NodeSafety response = cli.send(call(ApiEndpoints.CHECK_NODE_SAFETY, cli));
+    NodeSafety response = cli.send(call(ClusterApi.CHECK_NODE_SAFETY, cli));
     cli.print(response, safetyTables(response));
     return response.safe() ? ExitCode.SUCCESS : ExitCode.FAILURE;
   }
@@ -319,7 +319,7 @@ public final class NodeCommands {
             """)
         .examples("pcctl node rm pi3", "pcctl node rm pi3 --dry-run")
         .add(nodeArgument())
-        .runs(cli -> execute(call(ApiEndpoints.REMOVE_NODE, cli), cli));
+        .runs(cli -> execute(call(ClusterApi.REMOVE_NODE, cli), cli));
   }
 
   private static PositionalParamSpec nodeArgument() {

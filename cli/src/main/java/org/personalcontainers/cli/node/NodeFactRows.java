@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.output.StateLabels;
-import org.personalcontainers.core.api.NodeDetails;
+import org.personalcontainers.core.api.cluster.NodeDetails;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.SwarmMembership;

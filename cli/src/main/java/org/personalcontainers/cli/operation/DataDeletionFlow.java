@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.control.OperationList;
 
 /** Previews the deletion of named volumes, asks for confirmation, and follows the operation. */
 public record DataDeletionFlow(Invocation cli) {

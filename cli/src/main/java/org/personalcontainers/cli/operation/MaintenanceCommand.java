@@ -8,10 +8,10 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.MaintenanceStatus;
-import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.api.ShutdownRequest;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.MaintenanceStatus;
+import org.personalcontainers.core.api.cluster.ShutdownRequest;
+import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.operation.OperationTask.MaintainNodes.Work;
 import org.personalcontainers.core.spec.NodeName;
 
@@ -109,10 +109,10 @@ public enum MaintenanceCommand {
 
   private ApiCall<?, MaintenanceStatus.Started> call(Invocation cli) {
     if (this == REBALANCE) {
-      return ApiEndpoints.REBALANCE.call();
+      return ClusterApi.REBALANCE.call();
     }
     if (this == SHUTDOWN) {
-      return ApiEndpoints.SHUT_DOWN.call(
+      return ClusterApi.SHUT_DOWN.call(
           CliOptions.parse(cli.option(TIMEOUT).orElse("60"), ShutdownRequest::parse));
     }
     Work upgrade = cli.isSet(OS) ? Work.UPGRADE_ALL : Work.UPGRADE;
@@ -127,6 +127,6 @@ public enum MaintenanceCommand {
             _ ->
                 new MaintenanceStatus.Request(
                     this == UPGRADE ? upgrade : Work.REBOOT, node, version, cli.isSet(FORCE)));
-    return ApiEndpoints.START_MAINTENANCE.call(request);
+    return ClusterApi.START_MAINTENANCE.call(request);
   }
 }

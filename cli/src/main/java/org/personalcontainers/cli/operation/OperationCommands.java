@@ -11,9 +11,9 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.InvalidValueException;
 
@@ -57,7 +57,7 @@ public final class OperationCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    OperationList response = cli.send(ApiEndpoints.LIST_OPERATIONS);
+    OperationList response = cli.send(ControlApi.LIST_OPERATIONS);
     var rows =
         TextTable.builder("ID", "DESCRIPTION", "STATUS", "STARTED", "DURATION", "REQUESTED BY");
     for (OperationList.Item item : response.operations()) {
@@ -92,7 +92,7 @@ public final class OperationCommands {
   private static ExitCode show(Invocation cli) {
     if (!cli.isSet(WATCH)) {
       return cli.query(
-          ApiEndpoints.GET_OPERATION.with(ApiParameters.OPERATION, id(cli)),
+          ControlApi.GET_OPERATION.with(ApiParameters.OPERATION, id(cli)),
           OperationCommands::showTables);
     }
     OperationId id = id(cli);
@@ -124,7 +124,7 @@ public final class OperationCommands {
   }
 
   private static ExitCode cancel(Invocation cli) {
-    var call = ApiEndpoints.CANCEL_OPERATION.with(ApiParameters.OPERATION, id(cli));
+    var call = ControlApi.CANCEL_OPERATION.with(ApiParameters.OPERATION, id(cli));
     OperationList.Item preview = cli.send(call.with(ApiParameters.DRY_RUN, true));
     String name = "operation " + preview.id() + " (" + preview.description() + ")";
     if (cli.isDryRun()) {
@@ -153,7 +153,7 @@ public final class OperationCommands {
   }
 
   private static ExitCode retry(Invocation cli) {
-    var call = ApiEndpoints.RETRY_OPERATION.with(ApiParameters.OPERATION, id(cli));
+    var call = ControlApi.RETRY_OPERATION.with(ApiParameters.OPERATION, id(cli));
     OperationList.Item preview = cli.send(call.with(ApiParameters.DRY_RUN, true));
     String name = "operation " + preview.id() + " (" + preview.description() + ")";
     if (cli.isDryRun()) {

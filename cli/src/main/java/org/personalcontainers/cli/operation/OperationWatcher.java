@@ -17,11 +17,11 @@ import org.personalcontainers.cli.client.UnreachableRetry;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.TerminalSanitizer;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApprovalList;
-import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.control.ApprovalList;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.OperationList;
+import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
@@ -96,7 +96,7 @@ public record OperationWatcher(Invocation cli) {
         "The operations continue in the background. To list them, run: "
             + cli.client().withContext("pcctl operation ls");
     var poller =
-        new LongPoller<>(cli.client(), ApiEndpoints.LIST_OPERATIONS.call(), progress, resumeHint);
+        new LongPoller<>(cli.client(), ControlApi.LIST_OPERATIONS.call(), progress, resumeHint);
     BackupProgressText text = new BackupProgressText();
     SequencedSet<String> finished = new LinkedHashSet<>();
     List<OperationList.Item> items = new ArrayList<>(started);
@@ -161,7 +161,7 @@ public record OperationWatcher(Invocation cli) {
         .orElseGet(
             () ->
                 old.state() == Operation.State.RUNNING
-                    ? cli.send(ApiEndpoints.GET_OPERATION.with(ApiParameters.OPERATION, old.id()))
+                    ? cli.send(ControlApi.GET_OPERATION.with(ApiParameters.OPERATION, old.id()))
                     : old);
   }
 
@@ -200,7 +200,7 @@ public record OperationWatcher(Invocation cli) {
     LongPoller<OperationList.Item> poller =
         new LongPoller<>(
             cli.client(),
-            ApiEndpoints.GET_OPERATION.with(ApiParameters.OPERATION, id),
+            ControlApi.GET_OPERATION.with(ApiParameters.OPERATION, id),
             progress,
             resumeHint);
     try (var _ = new InterruptNotice(progress, resumeHint)) {

@@ -5,15 +5,15 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.BackupTables;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BackupMessages;
+import org.personalcontainers.core.api.storage.BackupMessages;
+import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.operation.BackupId;
 
 /** Shows what a restore will do, asks if it replaces data, and follows its operations. */
 public record RestoreFlow(Invocation cli) {
   public ExitCode restore(BackupId id, BackupMessages.Restore options) {
-    var call = ApiEndpoints.RESTORE_BACKUP.call(options).with(ApiParameters.BACKUP, id);
+    var call = StorageApi.RESTORE_BACKUP.call(options).with(ApiParameters.BACKUP, id);
     return run(cli.isSet(CliOptions.NO_BACKUP) ? call.with(ApiParameters.NO_BACKUP, true) : call);
   }
 

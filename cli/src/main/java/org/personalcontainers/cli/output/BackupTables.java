@@ -7,9 +7,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.personalcontainers.core.api.BackupList;
-import org.personalcontainers.core.api.BackupStatus;
 import org.personalcontainers.core.api.ByteSizes;
+import org.personalcontainers.core.api.storage.BackupList;
+import org.personalcontainers.core.api.storage.BackupStatus;
 import org.personalcontainers.core.spec.StackName;
 
 /** Formats backups and their results. */

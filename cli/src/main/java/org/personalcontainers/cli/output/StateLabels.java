@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.status.Fact;
 
 /** Formats states for tables. JSON and YAML output keep the API's values. */

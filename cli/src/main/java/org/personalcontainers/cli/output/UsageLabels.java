@@ -1,7 +1,7 @@
 package org.personalcontainers.cli.output;
 
 import java.util.Locale;
-import org.personalcontainers.core.api.ClusterUsage;
+import org.personalcontainers.core.api.monitoring.ClusterUsage;
 
 /** Formats the resource usage of a node. */
 public final class UsageLabels {

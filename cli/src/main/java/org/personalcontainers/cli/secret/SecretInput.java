@@ -14,7 +14,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.declaration.CliCommand;
-import org.personalcontainers.core.api.SetSecretRequest;
+import org.personalcontainers.core.api.workload.SetSecretRequest;
 
 /**
  * Reads the value of a secret from a file, standard input or a prompt. It never comes from an

@@ -17,9 +17,9 @@ import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ShareList;
+import org.personalcontainers.core.api.storage.ShareList;
+import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.SharePassword;
@@ -69,7 +69,7 @@ public final class ShareCommands {
             url, user, user.map(it -> readPassword(it, cli.console())), cli.option(OPTIONS));
     ExitCode result =
         new SpecChangeFlow(cli)
-            .execute(ApiEndpoints.SET_SHARE.call(settings).with(ApiParameters.SHARE, name));
+            .execute(StorageApi.SET_SHARE.call(settings).with(ApiParameters.SHARE, name));
     if (result == ExitCode.SUCCESS && !cli.isDryRun() && !cli.isSet(CliOptions.NO_WAIT)) {
       awaitMounts(name, cli);
     }
@@ -90,7 +90,7 @@ public final class ShareCommands {
     do {
       LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
       nodes =
-          cli.send(ApiEndpoints.LIST_SHARES).shares().stream()
+          cli.send(StorageApi.LIST_SHARES).shares().stream()
               .filter(share -> share.name().equals(name))
               .findFirst()
               .map(ShareList.Share::nodes)
@@ -125,7 +125,7 @@ public final class ShareCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    ShareList response = cli.send(ApiEndpoints.LIST_SHARES);
+    ShareList response = cli.send(StorageApi.LIST_SHARES);
     var rows = TextTable.builder("NAME", "URL", "PATH", "USED BY", "STATUS");
     for (ShareList.Share share : response.shares()) {
       StringJoiner users = new StringJoiner(", ").setEmptyValue("-");
@@ -153,7 +153,6 @@ public final class ShareCommands {
 
   private static ExitCode remove(Invocation cli) {
     ShareName name = CliOptions.parse(cli.argument(0), ShareName::new);
-    return new SpecChangeFlow(cli)
-        .execute(ApiEndpoints.REMOVE_SHARE.with(ApiParameters.SHARE, name));
+    return new SpecChangeFlow(cli).execute(StorageApi.REMOVE_SHARE.with(ApiParameters.SHARE, name));
   }
 }

@@ -23,10 +23,10 @@ import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.user.UserOptions;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.SourceList;
+import org.personalcontainers.core.api.workload.SourceList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.spec.GitUrl;
 import org.personalcontainers.core.spec.SourceName;
@@ -98,7 +98,7 @@ public final class SourceCommands {
             cli.option(USERNAME).map(user -> login(user, cli.console())),
             cli.option(CA_FILE).map(SourceCommands::readFile));
     SourceList.Source source =
-        cli.sendOrPreview(ApiEndpoints.SET_SOURCE.call(request).with(ApiParameters.SOURCE, name));
+        cli.sendOrPreview(WorkloadApi.SET_SOURCE.call(request).with(ApiParameters.SOURCE, name));
     if (source.publicKey().isPresent() && !hadKey) {
       return cli.print(
           source,
@@ -150,7 +150,7 @@ public final class SourceCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    SourceList list = cli.send(ApiEndpoints.LIST_SOURCES);
+    SourceList list = cli.send(WorkloadApi.LIST_SOURCES);
     ExitCode result = cli.print(list, SourceTables.of(list.sources()));
     list.sources().forEach(source -> SourceTables.problems(source).forEach(cli::warn));
     return result;
@@ -170,7 +170,7 @@ public final class SourceCommands {
             cli ->
                 awaitPoll(
                     cli.sendOrPreview(
-                        ApiEndpoints.SYNC_SOURCE
+                        WorkloadApi.SYNC_SOURCE
                             .call(new SourceList.SyncRequest(cli.isSet(FORCE)))
                             .with(ApiParameters.SOURCE, name(cli))),
                     cli));
@@ -184,7 +184,7 @@ public final class SourceCommands {
         .argument("NAME", "Source name")
         .argument("STACK", "Stack name")
         .add(CliOptions.dryRun(), CliOptions.noWait())
-        .runs(cli -> awaitPoll(sendForStack(ApiEndpoints.ATTACH_STACK, cli), cli));
+        .runs(cli -> awaitPoll(sendForStack(WorkloadApi.ATTACH_STACK, cli), cli));
   }
 
   private static CliCommand detachCommand() {
@@ -199,7 +199,7 @@ public final class SourceCommands {
   }
 
   private static ExitCode detach(Invocation cli) {
-    sendForStack(ApiEndpoints.DETACH_STACK, cli);
+    sendForStack(WorkloadApi.DETACH_STACK, cli);
     return cli.printMessage(
         "stack",
         cli.argument(1),
@@ -226,7 +226,7 @@ public final class SourceCommands {
                 UserOptions.remove(
                     "Source",
                     cli.argument(0),
-                    ApiEndpoints.REMOVE_SOURCE.with(ApiParameters.SOURCE, name(cli)),
+                    WorkloadApi.REMOVE_SOURCE.with(ApiParameters.SOURCE, name(cli)),
                     cli));
   }
 
@@ -275,7 +275,7 @@ public final class SourceCommands {
   }
 
   private static Optional<SourceList.Source> find(SourceName name, Invocation cli) {
-    return cli.send(ApiEndpoints.LIST_SOURCES).sources().stream()
+    return cli.send(WorkloadApi.LIST_SOURCES).sources().stream()
         .filter(it -> it.name().equals(name))
         .findFirst();
   }

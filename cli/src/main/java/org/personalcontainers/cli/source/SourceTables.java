@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.SourceList;
+import org.personalcontainers.core.api.workload.SourceList;
 
 /** Formats sources and their stacks. */
 final class SourceTables {

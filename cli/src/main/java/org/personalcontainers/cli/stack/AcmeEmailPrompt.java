@@ -6,10 +6,10 @@ import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult;
-import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.StackName;
@@ -36,7 +36,7 @@ record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
   }
 
   private void prompt() {
-    SpecRevision current = client.send(ApiEndpoints.GET_SPEC);
+    SpecRevision current = client.send(ControlApi.GET_SPEC);
     if (lacksEmail(current.yaml())) {
       readEmail().ifPresent(email -> trySave(email, current));
     }
@@ -74,7 +74,7 @@ record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
     SpecRevision next = new SpecRevision(current.revision(), withEmail(email, current.yaml()));
     ApplySpecResult change =
         client.send(
-            ApiEndpoints.APPLY_SPEC.call(next).with(ApiParameters.REASON, "stack deploy " + stack));
+            ControlApi.APPLY_SPEC.call(next).with(ApiParameters.REASON, "stack deploy " + stack));
     console.err().println("Email address saved in revision " + change.revision() + ".");
     console.err().flush();
   }

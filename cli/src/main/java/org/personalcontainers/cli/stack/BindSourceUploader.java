@@ -21,11 +21,11 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 import org.personalcontainers.cli.change.ProgressDisplay;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.api.BindMapping;
-import org.personalcontainers.core.api.UploadPiece;
-import org.personalcontainers.core.api.UploadPiece.UploadEntry;
-import org.personalcontainers.core.api.UploadResult;
-import org.personalcontainers.core.api.UploadResult.UploadState;
+import org.personalcontainers.core.api.workload.BindMapping;
+import org.personalcontainers.core.api.workload.UploadPiece;
+import org.personalcontainers.core.api.workload.UploadPiece.UploadEntry;
+import org.personalcontainers.core.api.workload.UploadResult;
+import org.personalcontainers.core.api.workload.UploadResult.UploadState;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.spec.HostPath;
 

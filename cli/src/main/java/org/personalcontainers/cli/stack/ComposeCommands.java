@@ -13,10 +13,10 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.StackSource;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
@@ -162,7 +162,7 @@ final class ComposeCommands {
       ValidatedStack stack = ValidatedStack.of(compose, values, source.settings());
       DeployStackRequest request = stack.toRequest(cli.console());
       client
-          .send(ApiEndpoints.DEPLOY_STACK.call(request).with(ApiParameters.STACK, name).dryRun())
+          .send(WorkloadApi.DEPLOY_STACK.call(request).with(ApiParameters.STACK, name).dryRun())
           .notices()
           .forEach(cli::warn);
       return Optional.of(describe(stack));

@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.Catalogue;
-import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.workload.Catalogue;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
@@ -82,7 +82,7 @@ public record ComposeInput(
         .flatMap(
             name ->
                 StackCatalogueCommand.query(
-                    ApiEndpoints.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
+                    WorkloadApi.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
         .map(
             entry ->
                 new ComposeInput(

@@ -14,13 +14,13 @@ import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.StackDetails;
-import org.personalcontainers.core.api.StackHistory;
-import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.workload.StackDetails;
+import org.personalcontainers.core.api.workload.StackHistory;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.StackTasks;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableValues;
@@ -46,7 +46,7 @@ public record InspectionCommands(StackKind kind) {
 
   private ExitCode ps(Invocation cli) {
     String name = cli.argument(0);
-    StackList selected = select(cli.send(ApiEndpoints.LIST_STACKS), name);
+    StackList selected = select(cli.send(WorkloadApi.LIST_STACKS), name);
     if (name.isEmpty() || cli.printsTables()) {
       cli.print(selected, StackTables.services(selected));
     }
@@ -88,7 +88,7 @@ public record InspectionCommands(StackKind kind) {
     StackTasks tasks =
         new StackTasks(
             cli
-                .send(ApiEndpoints.LIST_STACK_TASKS.with(ApiParameters.STACK, stack.name()))
+                .send(WorkloadApi.LIST_STACK_TASKS.with(ApiParameters.STACK, stack.name()))
                 .tasks()
                 .stream()
                 .filter(task -> all || task.state() != StackTasks.TaskState.SHUTDOWN)
@@ -173,7 +173,7 @@ public record InspectionCommands(StackKind kind) {
   private ApiCall<NoBody, StackDetails> showRequest(Invocation cli) {
     StackName name = StackChangeFlow.stackName(cli);
     return LifecycleCommands.withRevision(
-        ApiEndpoints.GET_STACK.with(ApiParameters.STACK, name), cli, "--revision");
+        WorkloadApi.GET_STACK.with(ApiParameters.STACK, name), cli, "--revision");
   }
 
   private static List<String> override(ServiceName service, String value) {
@@ -194,7 +194,7 @@ public record InspectionCommands(StackKind kind) {
   private ExitCode history(Invocation cli) {
     StackHistory history =
         cli.send(
-            ApiEndpoints.GET_STACK_HISTORY.with(
+            WorkloadApi.GET_STACK_HISTORY.with(
                 ApiParameters.STACK, StackChangeFlow.stackName(cli)));
     var rows =
         TextTable.builder("REVISION", "CREATED", "USER", "STATUS", "CAUSE", "IMAGES", "MESSAGE");

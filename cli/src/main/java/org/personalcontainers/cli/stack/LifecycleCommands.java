@@ -13,13 +13,14 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.RestoreFlow;
 import org.personalcontainers.cli.output.BackupTables;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BackupList;
-import org.personalcontainers.core.api.BackupMessages;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.RestartStackRequest;
-import org.personalcontainers.core.api.ScaleStackRequest;
+import org.personalcontainers.core.api.storage.BackupList;
+import org.personalcontainers.core.api.storage.BackupMessages;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.workload.RestartStackRequest;
+import org.personalcontainers.core.api.workload.ScaleStackRequest;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.operation.BackupAction;
@@ -67,7 +68,7 @@ public record LifecycleCommands(StackKind kind) {
     return StackChangeFlow.runNamed(
         cli,
         StackChangeFlow.Goal.RUNNING,
-        ApiEndpoints.SCALE_STACK.call(new ScaleStackRequest(replicas)));
+        WorkloadApi.SCALE_STACK.call(new ScaleStackRequest(replicas)));
   }
 
   private static int parseCount(String text) {
@@ -103,7 +104,7 @@ public record LifecycleCommands(StackKind kind) {
     return StackChangeFlow.runNamed(
         cli,
         StackChangeFlow.Goal.RUNNING,
-        ApiEndpoints.RESTART_STACK.call(new RestartStackRequest(services)));
+        WorkloadApi.RESTART_STACK.call(new RestartStackRequest(services)));
   }
 
   static ServiceName parseService(String text) {
@@ -119,7 +120,7 @@ public record LifecycleCommands(StackKind kind) {
   }
 
   private ExitCode start(Invocation cli) {
-    return StackChangeFlow.runNamed(cli, StackChangeFlow.Goal.RUNNING, ApiEndpoints.START_STACK);
+    return StackChangeFlow.runNamed(cli, StackChangeFlow.Goal.RUNNING, WorkloadApi.START_STACK);
   }
 
   public CliCommand stopCommand() {
@@ -133,7 +134,7 @@ public record LifecycleCommands(StackKind kind) {
   }
 
   private ExitCode stop(Invocation cli) {
-    return StackChangeFlow.runNamed(cli, StackChangeFlow.Goal.STOPPED, ApiEndpoints.STOP_STACK);
+    return StackChangeFlow.runNamed(cli, StackChangeFlow.Goal.STOPPED, WorkloadApi.STOP_STACK);
   }
 
   public CliCommand rollbackCommand() {
@@ -156,13 +157,13 @@ public record LifecycleCommands(StackKind kind) {
     return StackChangeFlow.runNamed(
         cli,
         StackChangeFlow.Goal.RUNNING,
-        withRevision(ApiEndpoints.ROLLBACK_STACK.call(), cli, "--to"));
+        withRevision(WorkloadApi.ROLLBACK_STACK.call(), cli, "--to"));
   }
 
   private static ExitCode restore(StackName name, Invocation cli) {
     Optional<String> revision = cli.option("--to");
     BackupList.Item backup =
-        cli.send(ApiEndpoints.LIST_BACKUPS).backups().stream()
+        cli.send(StorageApi.LIST_BACKUPS).backups().stream()
             .filter(
                 it ->
                     it.stack().equals(Optional.of(name))
@@ -177,7 +178,7 @@ public record LifecycleCommands(StackKind kind) {
     int saved = backup.revision().orElseThrow();
     if (revision.isEmpty()
         && cli
-                .send(ApiEndpoints.GET_STACK_HISTORY.with(ApiParameters.STACK, name))
+                .send(WorkloadApi.GET_STACK_HISTORY.with(ApiParameters.STACK, name))
                 .revisions()
                 .stream()
                 .filter(it -> it.number() > saved)

@@ -5,13 +5,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.change.ProgressDisplay;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult;
-import org.personalcontainers.core.api.BindMapping;
-import org.personalcontainers.core.api.DeployStackResult;
-import org.personalcontainers.core.api.UploadPiece;
-import org.personalcontainers.core.api.UploadResult;
+import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.api.workload.BindMapping;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.UploadPiece;
+import org.personalcontainers.core.api.workload.UploadResult;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 
 /** The uploads that the plan of a deployment requires. */
 record LocalBindUploads(
@@ -81,7 +81,7 @@ record LocalBindUploads(
 
   private static UploadResult send(StackChangeFlow flow, UploadPiece piece) {
     return flow.cli()
-        .send(ApiEndpoints.UPLOAD_BIND_SOURCE.call(piece).with(ApiParameters.STACK, flow.name()));
+        .send(WorkloadApi.UPLOAD_BIND_SOURCE.call(piece).with(ApiParameters.STACK, flow.name()));
   }
 
   /** The manager's plan does not know that existing paths are updated. */

@@ -8,7 +8,7 @@ import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackLogs;
 
 /** The options that select which log lines are shown. */
 public final class LogOptions {

@@ -7,7 +7,7 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.TerminalSanitizer;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.core.json.JsonCodec;
 
 /** Prints container log lines, each prefixed with its service and node. */

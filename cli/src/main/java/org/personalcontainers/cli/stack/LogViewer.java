@@ -10,10 +10,10 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackLogs;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.spec.StackName;
 
 /** Shows or follows the container logs of a stack. */
@@ -42,7 +42,7 @@ public final class LogViewer {
    */
   public static ExitCode show(StackName stack, String service, Invocation cli) {
     ApiCall<NoBody, StackLogs> all =
-        LogOptions.applyTo(ApiEndpoints.GET_STACK_LOGS.with(ApiParameters.STACK, stack), cli);
+        LogOptions.applyTo(WorkloadApi.GET_STACK_LOGS.with(ApiParameters.STACK, stack), cli);
     ApiCall<NoBody, StackLogs> request =
         service.isEmpty() ? all : all.with(ApiParameters.LOG_SERVICE, service);
     ApiClient client = cli.client();

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.image.ImageUploader;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.PushedImage;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
@@ -54,7 +54,7 @@ record StackBuilder(StackName stack, ComposeInput compose) {
                         BUILD
                             + " needs a compose file on this machine\nSave the file, and deploy it by its path."));
     ComposeFile file = ValidatedStack.of(compose, withPlaceholders(values), stored.byName()).file();
-    List<String> architectures = uploader.client().send(ApiEndpoints.LIST_IMAGES).architectures();
+    List<String> architectures = uploader.client().send(WorkloadApi.LIST_IMAGES).architectures();
     Map<String, String> images = new TreeMap<>();
     for (ServiceBuilds.Build build : ServiceBuilds.of(compose.text(), file.values())) {
       if (file.services().keySet().stream()

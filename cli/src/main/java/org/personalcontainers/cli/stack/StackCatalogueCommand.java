@@ -23,10 +23,10 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.KeyValueOutput;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.workload.Catalogue;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.StackCatalogue;
@@ -70,7 +70,7 @@ final class StackCatalogueCommand {
     String entry = cli.argument(0);
     if (entry.isEmpty() && !cli.isSet(COMPOSE)) {
       Catalogue all =
-          query(ApiEndpoints.LIST_CATALOGUE.call(), cli).orElseGet(StackCatalogueCommand::builtIn);
+          query(WorkloadApi.LIST_CATALOGUE.call(), cli).orElseGet(StackCatalogueCommand::builtIn);
       return cli.print(all, tables(all));
     }
     SequencedMap<String, String> files = new LinkedHashMap<>();
@@ -82,7 +82,7 @@ final class StackCatalogueCommand {
           InvalidValueException.ifValid(() -> new StackName(entry))
               .flatMap(
                   name ->
-                      query(ApiEndpoints.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
+                      query(WorkloadApi.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
               .orElseThrow(
                   () ->
                       CliException.invalidInput("no built-in stack is named \"" + entry + "\"")
@@ -150,7 +150,7 @@ final class StackCatalogueCommand {
             name ->
                 calls.put(
                     "Removed " + name,
-                    ApiEndpoints.REMOVE_FROM_CATALOGUE.with(
+                    WorkloadApi.REMOVE_FROM_CATALOGUE.with(
                         ApiParameters.STACK, CliOptions.parse(name, StackName::new))));
     cli.option(ADD)
         .ifPresent(
@@ -163,7 +163,7 @@ final class StackCatalogueCommand {
                                     + name
                                     + "; every deployer can read "
                                     + files.files().keySet(),
-                                ApiEndpoints.ADD_TO_CATALOGUE
+                                WorkloadApi.ADD_TO_CATALOGUE
                                     .call(files)
                                     .with(ApiParameters.STACK, name))));
     calls.values().forEach(call -> cli.send(call.dryRun()));

@@ -15,13 +15,13 @@ import org.personalcontainers.cli.image.ImageUploader;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult.Outcome;
-import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.api.StackSource;
+import org.personalcontainers.core.api.control.ApplySpecResult.Outcome;
+import org.personalcontainers.core.api.control.OperationList;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.StackSource;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.SpecStackSettings;
@@ -225,7 +225,7 @@ public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
   }
 
   ApiCall<?, DeployStackResult> deployRequest(ValidatedStack stack) {
-    return ApiEndpoints.DEPLOY_STACK
+    return WorkloadApi.DEPLOY_STACK
         .call(stack.toRequest(cli.console()))
         .with(ApiParameters.STACK, name);
   }
@@ -255,7 +255,7 @@ public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
 
   /** Returns the last deployed source of the stack and its stored settings. */
   public static StackSource fetchSource(ApiClient client, StackName name) {
-    return client.send(ApiEndpoints.GET_STACK_SOURCE.with(ApiParameters.STACK, name));
+    return client.send(WorkloadApi.GET_STACK_SOURCE.with(ApiParameters.STACK, name));
   }
 
   /** Runs a command whose first argument is the stack name. */

@@ -13,11 +13,12 @@ import org.personalcontainers.cli.operation.DataDeletionFlow;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.user.UserOptions;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.api.StackOwners;
-import org.personalcontainers.core.api.StackPasswordList;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.StackOwners;
+import org.personalcontainers.core.api.workload.StackPasswordList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.spec.StackName;
 
 /** The {@code pcctl stack} command group. */
@@ -79,7 +80,7 @@ public final class StackCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    StackList response = cli.send(ApiEndpoints.LIST_STACKS);
+    StackList response = cli.send(WorkloadApi.LIST_STACKS);
     return cli.print(response, StackTables.stacks(response));
   }
 
@@ -99,7 +100,7 @@ public final class StackCommands {
   private static ExitCode password(Invocation cli) {
     StackPasswordList response =
         cli.send(
-            ApiEndpoints.READ_STACK_PASSWORDS.with(
+            WorkloadApi.READ_STACK_PASSWORDS.with(
                 ApiParameters.STACK, StackChangeFlow.stackName(cli)));
     var rows = TextTable.builder("SETTING", "PASSWORD");
     response.passwords().forEach((name, password) -> rows.add(name.value(), password));
@@ -123,13 +124,13 @@ public final class StackCommands {
 
   private static ExitCode owner(Invocation cli) {
     Optional<String> user = cli.findArgument(1);
-    ApiCall<?, StackOwners> call = ApiEndpoints.LIST_STACK_OWNERS.call();
+    ApiCall<?, StackOwners> call = WorkloadApi.LIST_STACK_OWNERS.call();
     if (cli.hasArgument(0) || cli.isSet(NONE)) {
       if (user.isPresent() == cli.isSet(NONE)) {
         throw CliException.invalidInput("specify either a user or " + NONE);
       }
       call =
-          ApiEndpoints.SET_STACK_OWNER
+          WorkloadApi.SET_STACK_OWNER
               .call(new StackOwners.Change(user.map(UserOptions::parseName)))
               .with(ApiParameters.STACK, StackChangeFlow.stackName(cli))
               .with(ApiParameters.DRY_RUN, cli.isDryRun());
@@ -171,7 +172,7 @@ public final class StackCommands {
 
   private static ExitCode update(Invocation cli) {
     return StackChangeFlow.runNamed(
-        cli, StackChangeFlow.Goal.RUNNING, ApiEndpoints.UPDATE_STACK_IMAGES);
+        cli, StackChangeFlow.Goal.RUNNING, WorkloadApi.UPDATE_STACK_IMAGES);
   }
 
   private static CliCommand removeCommand() {
@@ -196,13 +197,13 @@ public final class StackCommands {
         .orElseGet(
             () ->
                 StackChangeFlow.runNamed(
-                    cli, StackChangeFlow.Goal.STOPPED, ApiEndpoints.REMOVE_STACK));
+                    cli, StackChangeFlow.Goal.STOPPED, WorkloadApi.REMOVE_STACK));
   }
 
   /** Returns empty if the stack has no volumes. Also works after the stack was removed. */
   private static Optional<ExitCode> removeWithVolumes(Invocation cli) {
     StackName name = StackChangeFlow.stackName(cli);
-    var call = ApiEndpoints.DELETE_STACK_VOLUMES.with(ApiParameters.STACK, name);
+    var call = StorageApi.DELETE_STACK_VOLUMES.with(ApiParameters.STACK, name);
     DataDeletionFlow flow = new DataDeletionFlow(cli);
     return cli.client()
         .find(call.dryRun())
@@ -212,7 +213,7 @@ public final class StackCommands {
                     .orElseGet(
                         () -> {
                           cli.client()
-                              .find(ApiEndpoints.REMOVE_STACK.with(ApiParameters.STACK, name));
+                              .find(WorkloadApi.REMOVE_STACK.with(ApiParameters.STACK, name));
                           return flow.run(call, preview);
                         }));
   }

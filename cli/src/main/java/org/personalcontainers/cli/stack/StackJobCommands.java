@@ -15,9 +15,9 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.JobList;
+import org.personalcontainers.core.api.workload.JobList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.NodeName;
 
@@ -58,7 +58,7 @@ final class StackJobCommands {
 
   private static ExitCode jobs(Invocation cli) {
     JobList list =
-        cli.send(ApiEndpoints.LIST_JOBS.with(ApiParameters.STACK, StackChangeFlow.stackName(cli)));
+        cli.send(WorkloadApi.LIST_JOBS.with(ApiParameters.STACK, StackChangeFlow.stackName(cli)));
     var rows = TextTable.builder();
     Map<ServiceName, List<JobList.Run>> runs = new TreeMap<>();
     rows.add("JOB", "SCHEDULE", "TIME ZONE", "NEXT RUN");
@@ -90,7 +90,7 @@ final class StackJobCommands {
     ServiceName service = LifecycleCommands.parseService(cli.argument(1));
     boolean dryRun = cli.isDryRun();
     var call =
-        ApiEndpoints.RUN_JOB
+        WorkloadApi.RUN_JOB
             .call(new JobList.RunRequest(service))
             .with(ApiParameters.STACK, StackChangeFlow.stackName(cli));
     JobList.Run run = cli.sendOrPreview(call);
@@ -103,8 +103,7 @@ final class StackJobCommands {
       LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
       run =
           cli
-              .send(
-                  ApiEndpoints.LIST_JOBS.with(ApiParameters.STACK, StackChangeFlow.stackName(cli)))
+              .send(WorkloadApi.LIST_JOBS.with(ApiParameters.STACK, StackChangeFlow.stackName(cli)))
               .jobs()
               .stream()
               .filter(job -> job.service().equals(service))

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.DeployStackResult;
-import org.personalcontainers.core.api.DeploymentSummary;
-import org.personalcontainers.core.api.MountStorage;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.DeploymentSummary;
+import org.personalcontainers.core.api.workload.MountStorage;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 

@@ -17,12 +17,12 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.api.StackList.State;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.StackList.State;
+import org.personalcontainers.core.api.workload.StackLogs;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
@@ -85,7 +85,7 @@ public final class StackProgressWatcher {
     this.name = name;
 
     this.poller =
-        new LongPoller<>(client, ApiEndpoints.LIST_STACKS.call(), progress, resumeHint(name));
+        new LongPoller<>(client, WorkloadApi.LIST_STACKS.call(), progress, resumeHint(name));
   }
 
   static String resumeHint(StackName name) {
@@ -140,7 +140,7 @@ public final class StackProgressWatcher {
   }
 
   private static ApiCall<NoBody, StackList> leaderRequest() {
-    return ApiEndpoints.LIST_STACKS.with(ApiParameters.LEADER_ONLY, true);
+    return WorkloadApi.LIST_STACKS.with(ApiParameters.LEADER_ONLY, true);
   }
 
   private Optional<StackList.Stack> find(StackList stacks) {
@@ -370,7 +370,7 @@ public final class StackProgressWatcher {
         return new FailedTaskLogs(
             client
                 .send(
-                    ApiEndpoints.GET_STACK_LOGS
+                    WorkloadApi.GET_STACK_LOGS
                         .with(ApiParameters.STACK, stack)
                         .with(ApiParameters.LOG_FAILED, true)
                         .with(ApiParameters.LOG_TAIL, TAIL_LINES))

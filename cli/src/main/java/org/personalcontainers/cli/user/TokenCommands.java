@@ -18,9 +18,9 @@ import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.TokenList;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.spec.StackName;
 
 /** The {@code pcctl token} command group. */
@@ -69,7 +69,7 @@ public final class TokenCommands {
             cli.option(NAME),
             Optional.<String[]>ofNullable(cli.args().matchedOptionValue(STACK, null))
                 .map(names -> Stream.of(names).map(StackName::new).toList()));
-    TokenList.Created created = cli.sendOrPreview(ApiEndpoints.CREATE_TOKEN.call(request));
+    TokenList.Created created = cli.sendOrPreview(AccessApi.CREATE_TOKEN.call(request));
     boolean dryRun = cli.isDryRun();
     TokenList.Token token = created.token();
     TextTable table =
@@ -117,7 +117,7 @@ public final class TokenCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    TokenList response = cli.send(ApiEndpoints.LIST_TOKENS);
+    TokenList response = cli.send(AccessApi.LIST_TOKENS);
     var rows =
         TextTable.builder("ID", "NAME", "USER", "ROLE", "STACKS", "KIND", "CREATED", "EXPIRES");
     for (TokenList.Token token : response.tokens()) {
@@ -160,6 +160,6 @@ public final class TokenCommands {
           "invalid token ID: expected 12 hexadecimal digits\nTo list tokens, run: pcctl token ls");
     }
     return UserOptions.remove(
-        "Token", id, ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, id), cli);
+        "Token", id, AccessApi.REMOVE_TOKEN.with(ApiParameters.TOKEN, id), cli);
   }
 }

@@ -20,15 +20,16 @@ import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BrowserLogin;
-import org.personalcontainers.core.api.CallerIdentity;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.Enrollment;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.BrowserLogin;
+import org.personalcontainers.core.api.access.CallerIdentity;
+import org.personalcontainers.core.api.access.Enrollment;
+import org.personalcontainers.core.api.access.UserList;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
@@ -70,10 +71,10 @@ public final class UiCommand {
     Optional<UserName> named = cli.option(USER).map(UserOptions::parseName);
     // A local account is not a cluster user, so it logs in as the user admin.
     boolean asAdmin =
-        named.isEmpty() && cli.send(ApiEndpoints.WHOAMI).method() == CallerIdentity.Method.LOCAL;
+        named.isEmpty() && cli.send(AccessApi.WHOAMI).method() == CallerIdentity.Method.LOCAL;
     boolean added = asAdmin && addAdminIfMissing(cli);
     var call =
-        ApiEndpoints.CREATE_LOGIN_LINK.call(
+        AccessApi.CREATE_LOGIN_LINK.call(
             new BrowserLogin.LinkRequest(asAdmin ? Optional.of(new UserName(ADMIN)) : named));
     if (cli.isDryRun()) {
       UserName user = added ? new UserName(ADMIN) : cli.send(call.dryRun()).user();
@@ -90,13 +91,13 @@ public final class UiCommand {
   }
 
   private static boolean addAdminIfMissing(Invocation cli) {
-    if (cli.send(ApiEndpoints.LIST_USERS).users().stream()
+    if (cli.send(AccessApi.LIST_USERS).users().stream()
         .anyMatch(user -> user.name().value().equals(ADMIN))) {
       return false;
     }
     var request = new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API);
     cli.sendOrPreview(
-        ApiEndpoints.ADD_USER.with(ApiParameters.USER, new UserName(ADMIN)).withBody(request));
+        AccessApi.ADD_USER.with(ApiParameters.USER, new UserName(ADMIN)).withBody(request));
     String result = cli.isDryRun() ? "would be added" : "added";
     cli.err().println("User admin " + result + " with the admin role.");
     return true;
@@ -113,7 +114,7 @@ public final class UiCommand {
 
   /** Starts with the context's URL or this node's address. */
   private static List<String> managerUrls(ApiClient client) {
-    ClusterStatus status = client.send(ApiEndpoints.GET_STATUS);
+    ClusterStatus status = client.send(MonitoringApi.GET_STATUS);
     var reachable =
         status.managers().stream()
             .filter(manager -> manager.state() != ClusterStatus.ManagerState.UNREACHABLE)

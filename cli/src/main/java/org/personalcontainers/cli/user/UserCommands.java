@@ -18,13 +18,13 @@ import org.personalcontainers.cli.declaration.CommandGroup;
 import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.CallerIdentity;
-import org.personalcontainers.core.api.Enrollment;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.CallerIdentity;
+import org.personalcontainers.core.api.access.Enrollment;
+import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.spec.StackName;
 
 /** The {@code pcctl user} command group. */
@@ -79,7 +79,7 @@ public final class UserCommands {
             : UserOptions.requiredRole(cli);
     UserName name = UserOptions.name(cli);
     var call =
-        ApiEndpoints.ADD_USER
+        AccessApi.ADD_USER
             .with(ApiParameters.USER, name)
             .withBody(new UserList.AddRequest(role, purpose));
     if (role != UserRole.GUEST) {
@@ -103,7 +103,7 @@ public final class UserCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    UserList response = cli.send(ApiEndpoints.LIST_USERS);
+    UserList response = cli.send(AccessApi.LIST_USERS);
     var rows = TextTable.builder("NAME", "ROLE", "CERTIFICATES", "TOKENS", "PASSWORD", "APPS");
     for (UserList.User user : response.users()) {
       rows.add(
@@ -132,7 +132,7 @@ public final class UserCommands {
 
   private static ExitCode printEnrollmentCode(Invocation cli) {
     return requestCode(
-        ApiEndpoints.CREATE_ENROLLMENT
+        AccessApi.CREATE_ENROLLMENT
             .with(ApiParameters.USER, UserOptions.name(cli))
             .withBody(new Enrollment.Request(UserOptions.purpose(cli))),
         cli);
@@ -195,11 +195,11 @@ public final class UserCommands {
           "these apps: "
               + apps(
                   cli.sendOrPreview(
-                      ApiEndpoints.CHANGE_USER_APPS.call(change).with(ApiParameters.USER, name))));
+                      AccessApi.CHANGE_USER_APPS.call(change).with(ApiParameters.USER, name))));
     }
     if (role.isPresent()) {
       cli.sendOrPreview(
-          ApiEndpoints.SET_USER_ROLE
+          AccessApi.SET_USER_ROLE
               .call(new UserList.RoleChange(role.get()))
               .with(ApiParameters.USER, name));
       results.addFirst("the " + role.get().label() + " role");
@@ -243,13 +243,13 @@ public final class UserCommands {
     ApiClient client = cli.client();
     UserName name = cli.hasArgument(0) ? UserOptions.name(cli) : ownName(client);
     var change = new UserList.PasswordChange(readPassword(name, cli), Optional.empty());
-    cli.sendOrPreview(ApiEndpoints.SET_PASSWORD.with(ApiParameters.USER, name).withBody(change));
+    cli.sendOrPreview(AccessApi.SET_PASSWORD.with(ApiParameters.USER, name).withBody(change));
     String result = cli.isDryRun() ? " would be set." : " set.";
     return cli.printMessage("user", name.value(), "Password of user " + name + result);
   }
 
   private static UserName ownName(ApiClient client) {
-    CallerIdentity caller = client.send(ApiEndpoints.WHOAMI);
+    CallerIdentity caller = client.send(AccessApi.WHOAMI);
     if (caller.method() == CallerIdentity.Method.LOCAL) {
       throw CliException.invalidInput(
           "the local account \""
@@ -294,7 +294,7 @@ public final class UserCommands {
   private static ExitCode totp(Invocation cli) {
     UserName name = UserOptions.name(cli);
     boolean off = cli.isSet(OFF);
-    var disable = ApiEndpoints.DISABLE_TOTP.with(ApiParameters.USER, name);
+    var disable = AccessApi.DISABLE_TOTP.with(ApiParameters.USER, name);
     // The dry run finds an unknown user before the prompt.
     cli.sendOrPreview(
         off ? disable.withOptional(ApiParameters.TOTP_CODE, cli.option(CODE)) : disable.dryRun());
@@ -310,7 +310,7 @@ public final class UserCommands {
                   + secret
                   + "\nThen enter the code that it shows:");
       cli.send(
-          ApiEndpoints.ENABLE_TOTP
+          AccessApi.ENABLE_TOTP
               .call(new UserList.TotpSetup(secret, cli.console().readLine().orElse("")))
               .with(ApiParameters.USER, name));
     }
@@ -341,6 +341,6 @@ public final class UserCommands {
   private static ExitCode remove(Invocation cli) {
     UserName name = UserOptions.name(cli);
     return UserOptions.remove(
-        "User", name.value(), ApiEndpoints.REMOVE_USER.with(ApiParameters.USER, name), cli);
+        "User", name.value(), AccessApi.REMOVE_USER.with(ApiParameters.USER, name), cli);
   }
 }

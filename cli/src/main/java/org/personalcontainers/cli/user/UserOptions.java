@@ -8,9 +8,9 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.Enrollment;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The options and steps that the user and token commands share. */

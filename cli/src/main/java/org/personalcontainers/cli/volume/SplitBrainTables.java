@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.SplitBrainList;
-import org.personalcontainers.core.api.SplitBrainResolution;
+import org.personalcontainers.core.api.storage.SplitBrainList;
+import org.personalcontainers.core.api.storage.SplitBrainResolution;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickFileReport;
 

@@ -18,14 +18,14 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.api.VolumeDeletion;
-import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.api.control.OperationList;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.storage.VolumeDeletion;
+import org.personalcontainers.core.api.storage.VolumeList;
+import org.personalcontainers.core.api.storage.VolumeStatusList;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeName;
@@ -81,8 +81,7 @@ public final class VolumeCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    VolumeList response =
-        cli.send(ApiEndpoints.LIST_VOLUMES.with(ApiParameters.NAMED_VOLUMES, true));
+    VolumeList response = cli.send(StorageApi.LIST_VOLUMES.with(ApiParameters.NAMED_VOLUMES, true));
     var rows = TextTable.builder("NAME", "TYPE", "MOUNT", "STATUS", "HEAL", "FINDINGS");
     for (VolumeList.Volume volume : response.volumes()) {
       String heals =
@@ -179,7 +178,7 @@ public final class VolumeCommands {
 
   private static ApiCall<NoBody, VolumeStatusList> statusRequest(Invocation cli) {
     ApiCall<NoBody, VolumeStatusList> call =
-        ApiEndpoints.GET_VOLUME_STATUS.with(
+        StorageApi.GET_VOLUME_STATUS.with(
             ApiParameters.NAMED_VOLUMES, cli.hasArgument(0) || !cli.isSet(WATCH));
     return cli.hasArgument(0) ? call.with(ApiParameters.VOLUME, volumeName(cli)) : call;
   }
@@ -219,7 +218,7 @@ public final class VolumeCommands {
 
   private static ExitCode heal(Invocation cli) {
     ApiCall<NoBody, OperationList.Item> call =
-        ApiEndpoints.HEAL_VOLUME
+        StorageApi.HEAL_VOLUME
             .with(ApiParameters.VOLUME, volumeName(cli))
             .with(ApiParameters.FULL_HEAL, cli.isSet(FULL));
     if (!cli.isDryRun()) {
@@ -250,7 +249,7 @@ public final class VolumeCommands {
   private static ExitCode remove(Invocation cli) {
     String name = cli.argument(0);
     var call =
-        clusterVolume(name).map(it -> ApiEndpoints.DELETE_VOLUME.with(ApiParameters.VOLUME, it));
+        clusterVolume(name).map(it -> StorageApi.DELETE_VOLUME.with(ApiParameters.VOLUME, it));
     Optional<VolumeDeletion> found = call.flatMap(it -> cli.client().find(it.dryRun()));
     if (found.isEmpty()) {
       return deleteNamed(new DataDeletionFlow(cli), name);
@@ -273,7 +272,7 @@ public final class VolumeCommands {
   }
 
   private static ExitCode deleteNamed(DataDeletionFlow flow, String name) {
-    var call = ApiEndpoints.DELETE_NAMED_VOLUME.with(ApiParameters.VOLUME_OR_PATH, name);
+    var call = StorageApi.DELETE_NAMED_VOLUME.with(ApiParameters.VOLUME_OR_PATH, name);
     OperationList.Item preview = flow.cli().send(call.dryRun());
     return flow.confirm(preview, "Delete this data").orElseGet(() -> flow.run(call, preview));
   }

@@ -9,10 +9,10 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.cli.stack.StackProgressWatcher;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.VolumeMove;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.storage.VolumeMove;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.NodeName;
@@ -65,8 +65,7 @@ final class VolumeMoveCommand {
 
   /** Shows the plan, asks for confirmation, and waits until the stack runs again. */
   static ExitCode move(String name, VolumeMove.Request request, Invocation cli) {
-    var call =
-        ApiEndpoints.MOVE_NAMED_VOLUME.call(request).with(ApiParameters.VOLUME_OR_PATH, name);
+    var call = StorageApi.MOVE_NAMED_VOLUME.call(request).with(ApiParameters.VOLUME_OR_PATH, name);
     VolumeMove preview = cli.send(call.dryRun());
     String plan = preview.operation().description() + ". " + effect(preview);
     if (cli.isDryRun()) {

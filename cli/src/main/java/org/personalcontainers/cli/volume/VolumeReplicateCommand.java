@@ -16,11 +16,11 @@ import org.personalcontainers.cli.output.ResponseOutput;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.ReplicationPlan;
-import org.personalcontainers.core.api.VolumeMove;
+import org.personalcontainers.core.api.storage.ReplicationPlan;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.storage.VolumeMove;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
@@ -67,7 +67,7 @@ final class VolumeReplicateCommand {
     VolumeName volume = new VolumeName(cli.argument(0));
     Optional<NodeName> from =
         Optional.of(cli.option(FROM, "")).filter(name -> !name.isEmpty()).map(NodeName::new);
-    var call = ApiEndpoints.REPLICATE_VOLUME.with(ApiParameters.VOLUME, volume);
+    var call = StorageApi.REPLICATE_VOLUME.with(ApiParameters.VOLUME, volume);
     boolean dryRun = cli.isDryRun();
     ReplicationPlan plan =
         cli.send(

@@ -10,12 +10,12 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.api.SplitBrainList;
-import org.personalcontainers.core.api.SplitBrainResolution;
-import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.control.OperationList;
+import org.personalcontainers.core.api.storage.SplitBrainList;
+import org.personalcontainers.core.api.storage.SplitBrainResolution;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.VolumeFilePath;
@@ -83,10 +83,10 @@ final class VolumeResolveCommand {
     }
     if (request.isPresent()) {
       return resolve(
-          ApiEndpoints.RESOLVE_SPLIT_BRAIN.call(request.get()).with(ApiParameters.VOLUME, volume),
+          StorageApi.RESOLVE_SPLIT_BRAIN.call(request.get()).with(ApiParameters.VOLUME, volume),
           cli);
     }
-    SplitBrainList all = cli.send(ApiEndpoints.LIST_SPLIT_BRAIN.with(ApiParameters.VOLUME, volume));
+    SplitBrainList all = cli.send(StorageApi.LIST_SPLIT_BRAIN.with(ApiParameters.VOLUME, volume));
     SplitBrainList list =
         new SplitBrainList(
             all.files().stream()

@@ -9,8 +9,8 @@ import org.personalcontainers.cli.output.HumanDurations;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.api.storage.VolumeList;
+import org.personalcontainers.core.api.storage.VolumeStatusList;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.status.Fact;
 

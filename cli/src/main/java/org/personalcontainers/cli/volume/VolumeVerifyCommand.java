@@ -11,11 +11,11 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.operation.OperationWatcher;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.output.TextTable;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.CopyDifference;
-import org.personalcontainers.core.api.OperationList;
-import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.control.OperationList;
+import org.personalcontainers.core.api.storage.CopyDifference;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
@@ -42,9 +42,9 @@ The cluster also does this monthly, and after a power cut of all nodes.
   private static ExitCode run(Invocation cli) {
     var call =
         cli.hasArgument(0)
-            ? ApiEndpoints.VERIFY_BLOCK_VOLUMES.with(
+            ? StorageApi.VERIFY_BLOCK_VOLUMES.with(
                 ApiParameters.BLOCK_VOLUME, CliOptions.parse(cli.argument(0), BlockVolumeName::new))
-            : ApiEndpoints.VERIFY_BLOCK_VOLUMES.call();
+            : StorageApi.VERIFY_BLOCK_VOLUMES.call();
     return cli.isDryRun()
         ? preview(cli, cli.send(call.dryRun()))
         : new OperationWatcher(cli).watch(cli.send(call).id());
@@ -57,7 +57,7 @@ The cluster also does this monthly, and after a power cut of all nodes.
   /** Returns the block volume of this name. */
   static Optional<VolumeList.NamedVolume> find(Invocation cli, String name) {
     return cli
-        .send(ApiEndpoints.LIST_VOLUMES.with(ApiParameters.NAMED_VOLUMES, true))
+        .send(StorageApi.LIST_VOLUMES.with(ApiParameters.NAMED_VOLUMES, true))
         .named()
         .stream()
         .filter(it -> it.kind() == StorageKind.BLOCK && it.name().equals(name))
@@ -82,7 +82,7 @@ If only one node is named, the others agree. To keep the copy of a node, run: pc
 
   static ExitCode resolve(Invocation cli, VolumeList.NamedVolume volume, NodeName keep) {
     var call =
-        ApiEndpoints.RESOLVE_BLOCK_VOLUME
+        StorageApi.RESOLVE_BLOCK_VOLUME
             .call(new CopyDifference.Resolution(keep))
             .with(ApiParameters.BLOCK_VOLUME, new BlockVolumeName(volume.name()));
     OperationList.Item preview = cli.send(call.dryRun());

@@ -9,7 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.RecoveryDiagnosis;
+import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
 import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.plan.SurvivingBricks.Outcome;
 import org.personalcontainers.core.spec.ClusterName;

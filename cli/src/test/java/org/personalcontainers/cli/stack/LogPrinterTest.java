@@ -15,7 +15,7 @@ import org.personalcontainers.cli.CliResult;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.output.OutputFormat;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.core.compose.ServiceName;
 import org.yaml.snakeyaml.Yaml;
 

@@ -17,7 +17,7 @@ import org.personalcontainers.core.spec.SourceName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 
-/** The path and query parameters of {@link ApiEndpoints}. */
+/** The path and query parameters of the endpoints. */
 public final class ApiParameters {
   public static final ApiParameter<NodeName> NODE =
       new ApiParameter<>("node", NodeName.class, "Node name", "to list nodes, run: pcctl node ls");

@@ -1,4 +1,5 @@
 /**
- * The request and response types of the manager API. See docs/reference/api.md for the endpoints.
+ * What all endpoints of the manager API share. Each subject has a package with its endpoints and
+ * messages.
  */
 package org.personalcontainers.core.api;

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.index.ApiEndpoints;
 
 /** Checks the generated API reference. With {@code -Dgolden=write} it is regenerated. */
 class ApiReferenceTest {

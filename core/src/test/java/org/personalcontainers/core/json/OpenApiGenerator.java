@@ -14,12 +14,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.index.ApiEndpoints;
 import org.personalcontainers.core.json.CodecFactory.CollectionCodecs;
 import org.personalcontainers.core.json.CodecFactory.FactCodec;
 import org.personalcontainers.core.json.CodecFactory.StringWrapperCodec;
@@ -41,7 +41,7 @@ final class OpenApiGenerator {
   private Map<String, Object> document() throws IllegalAccessException {
     Map<String, Map<String, Object>> paths = new LinkedHashMap<>();
     Set<String> tags = new TreeSet<>();
-    for (Field constant : ApiEndpoints.class.getFields()) {
+    for (Field constant : ApiEndpoints.constants()) {
       ApiEndpoint<?, ?> endpoint = (ApiEndpoint<?, ?>) constant.get(null);
       tags.add(tag(endpoint));
       paths

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.personalcontainers.core.api.TraceEvents;
+import org.personalcontainers.core.api.control.TraceEvents;
 import org.personalcontainers.core.json.JsonCodec;
 
 /**

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.personalcontainers.core.api.ClusterInfo;
+import org.personalcontainers.core.api.cluster.ClusterInfo;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.cluster.BlockStoreProbe;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.core.api.TraceEvents;
+import org.personalcontainers.core.api.control.TraceEvents;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
 import org.personalcontainers.lab.real.RealLab;

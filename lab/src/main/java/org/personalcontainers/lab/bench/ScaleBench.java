@@ -14,12 +14,14 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BootstrapMessages;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.cluster.BootstrapMessages;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.control.PlanResponse;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
@@ -100,7 +102,7 @@ public final class ScaleBench implements Callable<Integer> {
       String yaml = agents.prepareBootstrap(sockets.resolve("agent.sock"), size);
       log("the manager has started with a live heap of " + (leader.liveHeapBytes() >> 20) + " MB");
       client.send(
-          ApiEndpoints.BOOTSTRAP.call(
+          ClusterApi.BOOTSTRAP.call(
               new BootstrapMessages.Request(Optional.of(yaml), Optional.empty())),
           TIMEOUT);
       awaitConvergence(client);
@@ -127,7 +129,7 @@ public final class ScaleBench implements Callable<Integer> {
             .mapToObj(i -> "  service%d: {image: \"example/%s-%d:1.0\"}\n".formatted(i, stack, i))
             .collect(Collectors.joining("", "services:\n", ""));
     client.send(
-        ApiEndpoints.DEPLOY_STACK
+        WorkloadApi.DEPLOY_STACK
             .call(new DeployStackRequest("compose.yml", compose, new TreeMap<>(), false))
             .with(ApiParameters.STACK, stack),
         TIMEOUT);
@@ -137,7 +139,7 @@ public final class ScaleBench implements Callable<Integer> {
     long deadline = System.nanoTime() + CONVERGENCE_TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       Await.elapse(Duration.ofSeconds(5));
-      ClientResponse response = client.call(ApiEndpoints.GET_STATUS.call(), TIMEOUT);
+      ClientResponse response = client.call(MonitoringApi.GET_STATUS.call(), TIMEOUT);
       if (response.status() != 503) {
         ClusterStatus status = decode(response);
         log(
@@ -172,12 +174,12 @@ public final class ScaleBench implements Callable<Integer> {
     before = leader.cpuMillis();
     for (int i = 0; i < REQUESTS; i++) {
       long start = System.nanoTime();
-      client.call(ApiEndpoints.GET_STATUS.call(), TIMEOUT).orThrow();
+      client.call(MonitoringApi.GET_STATUS.call(), TIMEOUT).orThrow();
       latencies.add((System.nanoTime() - start) / 1e6);
     }
     long requestCpu = (leader.cpuMillis() - before) / REQUESTS;
     Timings latency = new Timings("status", latencies);
-    ClusterStatus status = decode(client.call(ApiEndpoints.GET_STATUS.call(), TIMEOUT));
+    ClusterStatus status = decode(client.call(MonitoringApi.GET_STATUS.call(), TIMEOUT));
     status.health().findings().stream()
         .filter(it -> it.severity() != Severity.INFO)
         .limit(3)

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import org.personalcontainers.core.api.StackPasswordList;
+import org.personalcontainers.core.api.workload.StackPasswordList;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.BlockVolumeName;

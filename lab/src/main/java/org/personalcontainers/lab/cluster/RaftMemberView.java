@@ -2,7 +2,7 @@ package org.personalcontainers.lab.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.real.RealNode;
 

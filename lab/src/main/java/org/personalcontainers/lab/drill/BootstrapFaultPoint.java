@@ -2,7 +2,7 @@ package org.personalcontainers.lab.drill;
 
 import java.util.List;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.EventSubject;
 
 /**

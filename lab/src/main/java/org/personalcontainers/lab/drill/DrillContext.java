@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.monitoring.EventList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.personalcontainers.core.api.BootstrapMessages.Preview;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.Preview;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.cluster.DaemonSocket;
 import org.personalcontainers.lab.cluster.LabBootstrapper;

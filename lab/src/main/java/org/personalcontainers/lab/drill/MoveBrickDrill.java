@@ -3,7 +3,7 @@ package org.personalcontainers.lab.drill;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.lab.real.CommandResult;

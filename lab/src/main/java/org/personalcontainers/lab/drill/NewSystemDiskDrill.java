@@ -1,7 +1,7 @@
 package org.personalcontainers.lab.drill;
 
 import java.util.List;
-import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.control.ApprovalList;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.real.RealNode;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.spec.NodeName;
 
 class RaftMemberViewTest {

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKey;

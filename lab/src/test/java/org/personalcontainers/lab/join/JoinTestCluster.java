@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.personalcontainers.agent.join.JoinCoordinator;
 import org.personalcontainers.agent.join.LocalJoinEndpoints;
 import org.personalcontainers.agent.join.MembershipState;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.PlanResponse;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.IpAddress;
@@ -91,7 +91,7 @@ final class JoinTestCluster implements AutoCloseable {
             .router();
     Caller root = new Caller("root", UserRole.ADMIN, "local");
     List<AgentRoute> handlers = new ArrayList<>(new JoinRequestEndpoints(admission).routes());
-    for (var endpoint : List.of(ApiEndpoints.PLAN_BOOTSTRAP, ApiEndpoints.BOOTSTRAP)) {
+    for (var endpoint : List.of(ClusterApi.PLAN_BOOTSTRAP, ClusterApi.BOOTSTRAP)) {
       handlers.add(new AgentRoute(endpoint, request -> bootstrap.handle(request, root)));
     }
     listen("manager", handlers);

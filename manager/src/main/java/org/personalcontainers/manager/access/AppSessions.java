@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.StackOwners;
-import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.TokenList;
+import org.personalcontainers.core.api.workload.StackOwners;
 import org.personalcontainers.core.login.LoginSessions;
 import org.personalcontainers.core.spec.StackName;
 

@@ -2,12 +2,12 @@ package org.personalcontainers.manager.access;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.CallerIdentity.Method;
+import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.spec.StackName;
 
 /**

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.CallerIdentity.Method;
 import org.personalcontainers.manager.access.UserRecord.PendingLink;
 
 /** Creates one-time login links, and exchanges their codes for sessions. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.personalcontainers.core.api.UserList;
+import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.spec.StoredDefault;
 
 /**

@@ -4,12 +4,12 @@ import java.net.InetAddress;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.CallerIdentity.Method;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.CallerIdentity.Method;
+import org.personalcontainers.core.api.access.Enrollment;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.enrollment.MetricsCertificate;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -45,7 +45,7 @@ public record UserAuthenticator(UserRepository users) {
     }
     // A follower has already checked the headers of a request that it forwards.
     boolean login =
-        request.path().equals(ApiEndpoints.BROWSER_LOGIN.path()) && !request.isFromManager();
+        request.path().equals(AccessApi.BROWSER_LOGIN.path()) && !request.isFromManager();
     boolean cookie = SessionCookie.secret(request).isPresent();
     if (login || cookie || SessionCookie.isCrossOrigin(request)) {
       SessionCookie.requireOwnPage(request);

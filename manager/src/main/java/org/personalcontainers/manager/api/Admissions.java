@@ -2,7 +2,7 @@ package org.personalcontainers.manager.api;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 

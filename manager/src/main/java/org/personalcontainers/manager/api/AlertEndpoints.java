@@ -1,20 +1,20 @@
 package org.personalcontainers.manager.api;
 
 import java.util.List;
-import org.personalcontainers.core.api.AlertList;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.monitoring.AlertList;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.manager.monitoring.alerts.AlertService;
 
 /** Endpoints for alerts. */
 record AlertEndpoints(AlertService alerts) {
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_ALERTS, _ -> alerts.list()),
-        ApiRoute.of(ApiEndpoints.TEST_ALERTS, alerts::test),
-        ApiRoute.of(ApiEndpoints.MUTE_ALERT, this::mute),
-        ApiRoute.of(ApiEndpoints.UNMUTE_ALERT, this::unmute));
+        ApiRoute.of(MonitoringApi.LIST_ALERTS, _ -> alerts.list()),
+        ApiRoute.of(MonitoringApi.TEST_ALERTS, alerts::test),
+        ApiRoute.of(MonitoringApi.MUTE_ALERT, this::mute),
+        ApiRoute.of(MonitoringApi.UNMUTE_ALERT, this::unmute));
   }
 
   private AlertList.Mute mute(ApiRequest request, AlertList.MuteRequest body) {

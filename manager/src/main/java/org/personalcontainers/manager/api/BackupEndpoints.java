@@ -2,10 +2,10 @@ package org.personalcontainers.manager.api;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -21,16 +21,16 @@ record BackupEndpoints(ApiContext context) {
     BackupService backups = new BackupService(context);
     return List.of(
         ApiRoute.of(
-            ApiEndpoints.GET_BACKUP_STATUS,
+            StorageApi.GET_BACKUP_STATUS,
             request -> backups.status(request.isSet(ApiParameters.COVERAGE))),
-        ApiRoute.of(ApiEndpoints.SET_UP_BACKUPS, backups::setUp),
-        ApiRoute.of(ApiEndpoints.READ_BACKUP_CREDENTIALS, backups::credentials),
-        ApiRoute.of(ApiEndpoints.CHANGE_BACKUP_PASSWORD, backups::changePassword),
+        ApiRoute.of(StorageApi.SET_UP_BACKUPS, backups::setUp),
+        ApiRoute.of(StorageApi.READ_BACKUP_CREDENTIALS, backups::credentials),
+        ApiRoute.of(StorageApi.CHANGE_BACKUP_PASSWORD, backups::changePassword),
         ApiRoute.of(
-            ApiEndpoints.LIST_BACKUPS,
+            StorageApi.LIST_BACKUPS,
             request -> backups.list(request.isSet(ApiParameters.ALL_CLUSTERS))),
         ApiRoute.of(
-            ApiEndpoints.START_BACKUPS,
+            StorageApi.START_BACKUPS,
             (request, selection) ->
                 backups.start(
                     request,
@@ -39,19 +39,18 @@ record BackupEndpoints(ApiContext context) {
                         new BackupAction.BackUp(
                             stack, BackupAction.Reason.MANUAL, Optional.empty()))),
         ApiRoute.of(
-            ApiEndpoints.START_RESTORE_TESTS,
+            StorageApi.START_RESTORE_TESTS,
             (request, selection) ->
                 backups.start(request, selection, BackupAction.TestRestore::new)),
+        ApiRoute.of(StorageApi.LIST_BACKUP_FILES, request -> browser(request).list(path(request))),
+        new ApiRoute(StorageApi.DOWNLOAD_BACKUP_FILE, this::download),
         ApiRoute.of(
-            ApiEndpoints.LIST_BACKUP_FILES, request -> browser(request).list(path(request))),
-        new ApiRoute(ApiEndpoints.DOWNLOAD_BACKUP_FILE, this::download),
-        ApiRoute.of(
-            ApiEndpoints.RESTORE_BACKUP,
+            StorageApi.RESTORE_BACKUP,
             (request, options) ->
                 backups.restore(request, request.path(ApiParameters.BACKUP), options)),
-        ApiRoute.of(ApiEndpoints.RESTORE_CLUSTER, new ClusterRestorer(context)::restore),
+        ApiRoute.of(StorageApi.RESTORE_CLUSTER, new ClusterRestorer(context)::restore),
         ApiRoute.of(
-            ApiEndpoints.RESUME_CLUSTER,
+            StorageApi.RESUME_CLUSTER,
             request -> {
               backups.resume(request);
               return NoBody.INSTANCE;

@@ -3,12 +3,12 @@ package org.personalcontainers.manager.api;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.BootstrapMessages;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.cluster.BootstrapMessages;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.manager.cluster.join.Bootstrapper;
@@ -22,13 +22,13 @@ public record BootstrapEndpoints(
     return new ApiRouter(
         List.of(
             ApiRoute.of(
-                ApiEndpoints.PLAN_BOOTSTRAP,
+                ClusterApi.PLAN_BOOTSTRAP,
                 (_, body) -> toPreview(bootstrapper.dryRun(body.yaml()))),
-            ApiRoute.of(ApiEndpoints.BOOTSTRAP, (request, body) -> create(request, body, false)),
+            ApiRoute.of(ClusterApi.BOOTSTRAP, (request, body) -> create(request, body, false)),
             ApiRoute.of(
-                ApiEndpoints.PLAN_ADOPTION,
+                ClusterApi.PLAN_ADOPTION,
                 (_, body) -> toPreview(bootstrapper.dryRunAdoption(body.yaml()))),
-            ApiRoute.of(ApiEndpoints.ADOPT, (request, body) -> create(request, body, true))));
+            ApiRoute.of(ClusterApi.ADOPT, (request, body) -> create(request, body, true))));
   }
 
   private BootstrapMessages.Preview toPreview(Bootstrapper.DryRunResult result) {

@@ -2,11 +2,12 @@ package org.personalcontainers.manager.api;
 
 import java.util.List;
 import java.util.SortedSet;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.CertificateList;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.workload.CertificateList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -25,10 +26,10 @@ record CertificateEndpoints(ApiContext context) {
   List<ApiRoute> all() {
     return List.of(
         ApiRoute.of(
-            ApiEndpoints.GET_DYNAMIC_DNS,
+            ClusterApi.GET_DYNAMIC_DNS,
             _ -> DynamicDnsController.STATUS.read(context.cluster().documents())),
-        ApiRoute.of(ApiEndpoints.LIST_CERTIFICATES, this::certificates),
-        ApiRoute.of(ApiEndpoints.RENEW_CERTIFICATE, this::renew));
+        ApiRoute.of(WorkloadApi.LIST_CERTIFICATES, this::certificates),
+        ApiRoute.of(WorkloadApi.RENEW_CERTIFICATE, this::renew));
   }
 
   private CertificateList certificates(ApiRequest apiRequest) {

@@ -3,12 +3,12 @@ package org.personalcontainers.manager.api;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.Catalogue;
-import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.workload.Catalogue;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.EmailAddress;
@@ -29,22 +29,22 @@ import org.personalcontainers.manager.workload.deploy.StackHistoryView;
 record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_CATALOGUE, _ -> CatalogueStack.list(context)),
+        ApiRoute.of(WorkloadApi.LIST_CATALOGUE, _ -> CatalogueStack.list(context)),
         ApiRoute.of(
-            ApiEndpoints.GET_CATALOGUE_FORM,
+            WorkloadApi.GET_CATALOGUE_FORM,
             request -> CatalogueStack.of(context, stack(request)).form()),
-        ApiRoute.of(ApiEndpoints.DEPLOY_FROM_CATALOGUE, this::deployFromCatalogue),
+        ApiRoute.of(WorkloadApi.DEPLOY_FROM_CATALOGUE, this::deployFromCatalogue),
         ApiRoute.of(
-            ApiEndpoints.GET_CATALOGUE_FILES,
+            WorkloadApi.GET_CATALOGUE_FILES,
             request -> new AddedCatalogue(context).require(stack(request))),
         ApiRoute.of(
-            ApiEndpoints.ADD_TO_CATALOGUE,
+            WorkloadApi.ADD_TO_CATALOGUE,
             (request, files) -> new AddedCatalogue(context).add(request, stack(request), files)),
         ApiRoute.of(
-            ApiEndpoints.REMOVE_FROM_CATALOGUE,
+            WorkloadApi.REMOVE_FROM_CATALOGUE,
             request -> new AddedCatalogue(context).remove(request, stack(request))),
         ApiRoute.of(
-            ApiEndpoints.GET_APP,
+            WorkloadApi.GET_APP,
             request ->
                 FormValues.field(
                     "stack",
@@ -53,20 +53,20 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
                             .source()
                             .requireApp(stack(request)))),
         ApiRoute.of(
-            ApiEndpoints.CREATE_APP,
+            WorkloadApi.CREATE_APP,
             (request, change) -> deploy(request, app(request, change).create(), false)),
         ApiRoute.of(
-            ApiEndpoints.DEPLOY_APP,
+            WorkloadApi.DEPLOY_APP,
             (request, change) ->
                 deploy(
                     request,
                     app(request, change).replace(request.isSet(ApiParameters.OVERWRITE)),
                     false)),
         ApiRoute.of(
-            ApiEndpoints.UPDATE_APP,
+            WorkloadApi.UPDATE_APP,
             (request, change) -> deploy(request, app(request, change).update(), false)),
         ApiRoute.of(
-            ApiEndpoints.DEPLOY_COMPOSE,
+            WorkloadApi.DEPLOY_COMPOSE,
             (request, form) ->
                 deploy(
                     request, PreparedDeployment.ofCompose(context, stack(request), form), false)));

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.manager.monitoring.doctor.ClusterDoctor;
@@ -20,18 +22,18 @@ record DoctorEndpoints(ClusterDoctor doctor, ApiRouter api) {
   /** Only responses that a viewer can read. */
   private static final Map<String, ApiCall<?, ?>> FILES =
       Map.of(
-          "status.json", ApiEndpoints.GET_STATUS.call(),
-          "volumes.json", ApiEndpoints.LIST_VOLUMES.call(),
-          "stacks.json", ApiEndpoints.LIST_STACKS.call(),
-          "certificates.json", ApiEndpoints.LIST_CERTIFICATES.call(),
-          "events.json", ApiEndpoints.LIST_EVENTS.with(ApiParameters.EVENT_LIMIT, 500L));
+          "status.json", MonitoringApi.GET_STATUS.call(),
+          "volumes.json", StorageApi.LIST_VOLUMES.call(),
+          "stacks.json", WorkloadApi.LIST_STACKS.call(),
+          "certificates.json", WorkloadApi.LIST_CERTIFICATES.call(),
+          "events.json", MonitoringApi.LIST_EVENTS.with(ApiParameters.EVENT_LIMIT, 500L));
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.RUN_DIAGNOSTICS, _ -> doctor.run()),
-        ApiRoute.of(ApiEndpoints.GET_SUPPORT_FILES, this::supportFiles),
+        ApiRoute.of(MonitoringApi.RUN_DIAGNOSTICS, _ -> doctor.run()),
+        ApiRoute.of(MonitoringApi.GET_SUPPORT_FILES, this::supportFiles),
         ApiRoute.of(
-            ApiEndpoints.GET_NODE_SUPPORT_FILES,
+            MonitoringApi.GET_NODE_SUPPORT_FILES,
             request -> doctor.supportFiles(request.path(ApiParameters.NODE))));
   }
 

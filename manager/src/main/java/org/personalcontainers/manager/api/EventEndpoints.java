@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.monitoring.EventList;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.RaftRole;
@@ -33,8 +33,8 @@ final class EventEndpoints {
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_EVENTS, this::list),
-        new ApiRoute(ApiEndpoints.STREAM_EVENTS, this::stream));
+        ApiRoute.of(MonitoringApi.LIST_EVENTS, this::list),
+        new ApiRoute(MonitoringApi.STREAM_EVENTS, this::stream));
   }
 
   private EventList list(ApiRequest apiRequest) throws InterruptedException {

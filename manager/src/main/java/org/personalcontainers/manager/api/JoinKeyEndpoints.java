@@ -1,11 +1,11 @@
 package org.personalcontainers.manager.api;
 
 import java.util.List;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.JoinKeyList;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -16,9 +16,9 @@ record JoinKeyEndpoints(ApiContext context, JoinKeyService joinKeys) {
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_JOIN_KEYS, this::keys),
-        ApiRoute.of(ApiEndpoints.CREATE_JOIN_KEY, this::create),
-        ApiRoute.of(ApiEndpoints.REVOKE_JOIN_KEY, this::revoke));
+        ApiRoute.of(ClusterApi.LIST_JOIN_KEYS, this::keys),
+        ApiRoute.of(ClusterApi.CREATE_JOIN_KEY, this::create),
+        ApiRoute.of(ClusterApi.REVOKE_JOIN_KEY, this::revoke));
   }
 
   private JoinKeyList keys(ApiRequest apiRequest) {

@@ -1,6 +1,6 @@
 package org.personalcontainers.manager.api;
 
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.spec.JoinKeyId;
 
 /** The API's access to join keys. Thread-safe. Methods block for a few seconds at most. */

@@ -15,9 +15,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.CallerIdentity;
+import org.personalcontainers.core.api.access.CallerIdentity;
+import org.personalcontainers.core.api.index.ApiEndpoints;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
@@ -166,7 +167,7 @@ public final class LeaderForwarder implements RequestHandler {
   }
 
   private static boolean isStatusRequest(ServerRequest request) {
-    return request.path().equals(ApiEndpoints.GET_STATUS.path());
+    return request.path().equals(MonitoringApi.GET_STATUS.path());
   }
 
   /**

@@ -10,11 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.CallerIdentity;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.CallerIdentity;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.access.LoginCodes;
@@ -88,11 +92,10 @@ public final class ManagerApi implements RequestHandler {
     this.appLogin =
         new AppLoginService(
             context, users, new LoginCodes(dependencies.self(), dependencies.clock()));
-    routes.add(
-        ApiRoute.of(ApiEndpoints.LIST_OWN_APPS, request -> appLogin.links(request.caller())));
+    routes.add(ApiRoute.of(AccessApi.LIST_OWN_APPS, request -> appLogin.links(request.caller())));
     routes.add(
         ApiRoute.of(
-            ApiEndpoints.OPEN_APP,
+            AccessApi.OPEN_APP,
             (request, body) ->
                 appLogin.open(request.caller(), request.path(ApiParameters.STACK), body)));
     routes.add(
@@ -121,7 +124,7 @@ public final class ManagerApi implements RequestHandler {
           return dependencies.health().get().orElseThrow();
         };
     List<ApiRoute> routes = new ArrayList<>();
-    routes.add(new ApiRoute(ApiEndpoints.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
+    routes.add(new ApiRoute(ClusterApi.GET_OPENAPI, _ -> ServerResponse.json(openApi())));
     routes.addAll(
         new StatusEndpoints(
                 context, health, dependencies.usage(), dependencies.tracer(), dependencies.self())
@@ -140,13 +143,13 @@ public final class ManagerApi implements RequestHandler {
     VolumeReplicationService replication = new VolumeReplicationService(context);
     routes.add(
         ApiRoute.of(
-            ApiEndpoints.REPLICATE_VOLUME,
+            StorageApi.REPLICATE_VOLUME,
             (request, body) ->
                 replication.replicate(request, request.path(ApiParameters.VOLUME), body.from())));
     routes.addAll(new SpecEndpoints(context).all());
     ClusterRecovery recovery = new ClusterRecovery(context, dependencies.self(), context.agents());
-    routes.add(ApiRoute.of(ApiEndpoints.DIAGNOSE_RECOVERY, recovery::diagnose));
-    routes.add(ApiRoute.of(ApiEndpoints.REBUILD_STORE, recovery::rebuild));
+    routes.add(ApiRoute.of(ClusterApi.DIAGNOSE_RECOVERY, recovery::diagnose));
+    routes.add(ApiRoute.of(ClusterApi.REBUILD_STORE, recovery::rebuild));
     routes.addAll(
         new NodeEndpoints(context, health, dependencies.admissions(), dependencies.self()).all());
     StackEndpoints stacks = new StackEndpoints(context, health, new BindSourceUploads(context));
@@ -202,7 +205,7 @@ public final class ManagerApi implements RequestHandler {
   private static ApiRoute requireCurrentUsers(ApiRoute route, ClusterAccess cluster) {
     ApiEndpoint<?, ?> endpoint = route.endpoint();
     if (endpoint.role().filter(role -> role.includes(UserRole.DEPLOYER)).isEmpty()
-        || List.of(ApiEndpoints.RUN_DIAGNOSTICS, ApiEndpoints.EXEC, ApiEndpoints.SEND_EXEC_INPUT)
+        || List.of(MonitoringApi.RUN_DIAGNOSTICS, WorkloadApi.EXEC, WorkloadApi.SEND_EXEC_INPUT)
             .contains(endpoint)) {
       return route;
     }

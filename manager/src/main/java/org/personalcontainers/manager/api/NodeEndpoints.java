@@ -9,16 +9,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult;
-import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.NodeDetails;
-import org.personalcontainers.core.api.NodeLabelChange;
-import org.personalcontainers.core.api.NodeList;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.NodeDetails;
+import org.personalcontainers.core.api.cluster.NodeLabelChange;
+import org.personalcontainers.core.api.cluster.NodeList;
+import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.api.control.PlanResponse;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.spec.Availability;
@@ -51,19 +51,19 @@ record NodeEndpoints(
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_NODES, this::nodes),
-        ApiRoute.of(ApiEndpoints.GET_NODE, this::node),
-        ApiRoute.of(ApiEndpoints.ADMIT_NODE, this::admit),
-        ApiRoute.of(ApiEndpoints.REPLACE_NODE, this::replace),
+        ApiRoute.of(ClusterApi.LIST_NODES, this::nodes),
+        ApiRoute.of(ClusterApi.GET_NODE, this::node),
+        ApiRoute.of(ClusterApi.ADMIT_NODE, this::admit),
+        ApiRoute.of(ClusterApi.REPLACE_NODE, this::replace),
         ApiRoute.of(
-            ApiEndpoints.REPLACE_NODE_WITH,
+            ClusterApi.REPLACE_NODE_WITH,
             request ->
                 new NodeReplacementService(context)
                     .start(request, request.path(NODE), request.path(ApiParameters.SUCCESSOR))),
-        ApiRoute.of(ApiEndpoints.LABEL_NODE, this::label),
-        ApiRoute.of(ApiEndpoints.DRAIN_NODE, this::drain),
-        ApiRoute.of(ApiEndpoints.ACTIVATE_NODE, this::activate),
-        ApiRoute.of(ApiEndpoints.REMOVE_NODE, this::remove));
+        ApiRoute.of(ClusterApi.LABEL_NODE, this::label),
+        ApiRoute.of(ClusterApi.DRAIN_NODE, this::drain),
+        ApiRoute.of(ClusterApi.ACTIVATE_NODE, this::activate),
+        ApiRoute.of(ClusterApi.REMOVE_NODE, this::remove));
   }
 
   private NodeList nodes(ApiRequest apiRequest) throws InterruptedException {

@@ -2,9 +2,11 @@ package org.personalcontainers.manager.api;
 
 import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.OperationList;
+import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.manager.cluster.maintenance.MaintenanceService;
 import org.personalcontainers.manager.cluster.maintenance.ShutdownHandler;
 import org.personalcontainers.manager.control.operation.OperationService;
@@ -23,29 +25,29 @@ record OperationEndpoints(ApiContext context) {
   List<ApiRoute> all() {
     OperationService operations = new OperationService(context);
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_OPERATIONS, _ -> operations.list()),
+        ApiRoute.of(ControlApi.LIST_OPERATIONS, _ -> operations.list()),
         ApiRoute.of(
-            ApiEndpoints.DELETE_VOLUME,
+            StorageApi.DELETE_VOLUME,
             request ->
                 new VolumeDeletionService(context)
                     .delete(request, request.path(ApiParameters.VOLUME))),
         ApiRoute.of(
-            ApiEndpoints.MOVE_NAMED_VOLUME,
+            StorageApi.MOVE_NAMED_VOLUME,
             (request, body) -> new VolumeMoveService(context).move(request, name(request), body)),
         ApiRoute.of(
-            ApiEndpoints.DELETE_NAMED_VOLUME,
+            StorageApi.DELETE_NAMED_VOLUME,
             request -> new DataDeletionService(context).delete(request, name(request))),
         ApiRoute.of(
-            ApiEndpoints.DELETE_STACK_VOLUMES,
+            StorageApi.DELETE_STACK_VOLUMES,
             request ->
                 new DataDeletionService(context)
                     .deleteAll(request, request.path(ApiParameters.STACK))),
-        ApiRoute.of(ApiEndpoints.GET_OPERATION, this::get),
+        ApiRoute.of(ControlApi.GET_OPERATION, this::get),
         ApiRoute.of(
-            ApiEndpoints.CANCEL_OPERATION,
+            ControlApi.CANCEL_OPERATION,
             request -> operations.cancel(request, request.path(ApiParameters.OPERATION))),
         ApiRoute.of(
-            ApiEndpoints.RETRY_OPERATION,
+            ControlApi.RETRY_OPERATION,
             request -> operations.retry(request, request.path(ApiParameters.OPERATION))));
   }
 
@@ -74,20 +76,20 @@ record OperationEndpoints(ApiContext context) {
   static List<ApiRoute> maintenance(MaintenanceService service) {
     SelfTestHandler selfTest = new SelfTestHandler(service.context());
     return List.of(
-        ApiRoute.of(ApiEndpoints.GET_MAINTENANCE, _ -> service.status()),
-        ApiRoute.of(ApiEndpoints.START_MAINTENANCE, service::start),
-        ApiRoute.of(ApiEndpoints.REBALANCE, service::rebalance),
-        ApiRoute.of(ApiEndpoints.START_SELF_TEST, selfTest::start),
-        ApiRoute.of(ApiEndpoints.GET_SELF_TEST, _ -> selfTest.report()),
-        ApiRoute.of(ApiEndpoints.SHUT_DOWN, new ShutdownHandler(service.context())::start),
-        ApiRoute.of(ApiEndpoints.SET_MAINTENANCE, service::configure));
+        ApiRoute.of(ClusterApi.GET_MAINTENANCE, _ -> service.status()),
+        ApiRoute.of(ClusterApi.START_MAINTENANCE, service::start),
+        ApiRoute.of(ClusterApi.REBALANCE, service::rebalance),
+        ApiRoute.of(ClusterApi.START_SELF_TEST, selfTest::start),
+        ApiRoute.of(ClusterApi.GET_SELF_TEST, _ -> selfTest.report()),
+        ApiRoute.of(ClusterApi.SHUT_DOWN, new ShutdownHandler(service.context())::start),
+        ApiRoute.of(ClusterApi.SET_MAINTENANCE, service::configure));
   }
 
   static List<ApiRoute> healing(ApiContext context) {
     SplitBrainService splitBrain = new SplitBrainService(context);
     return List.of(
         ApiRoute.of(
-            ApiEndpoints.HEAL_VOLUME,
+            StorageApi.HEAL_VOLUME,
             request ->
                 new VolumeHealService(context)
                     .heal(
@@ -95,20 +97,20 @@ record OperationEndpoints(ApiContext context) {
                         request.path(ApiParameters.VOLUME),
                         request.query(ApiParameters.FULL_HEAL).orElse(false))),
         ApiRoute.of(
-            ApiEndpoints.VERIFY_BLOCK_VOLUMES,
+            StorageApi.VERIFY_BLOCK_VOLUMES,
             request ->
                 new VerificationService(context)
                     .verify(request, request.query(ApiParameters.BLOCK_VOLUME))),
         ApiRoute.of(
-            ApiEndpoints.RESOLVE_BLOCK_VOLUME,
+            StorageApi.RESOLVE_BLOCK_VOLUME,
             (request, body) ->
                 new VerificationService(context)
                     .resolve(request, request.path(ApiParameters.BLOCK_VOLUME), body.keep())),
         ApiRoute.of(
-            ApiEndpoints.LIST_SPLIT_BRAIN,
+            StorageApi.LIST_SPLIT_BRAIN,
             request -> splitBrain.list(request.path(ApiParameters.VOLUME))),
         ApiRoute.of(
-            ApiEndpoints.RESOLVE_SPLIT_BRAIN,
+            StorageApi.RESOLVE_SPLIT_BRAIN,
             (request, body) ->
                 splitBrain.resolve(request, request.path(ApiParameters.VOLUME), body)));
   }

@@ -5,13 +5,13 @@ import static org.personalcontainers.core.api.ApiParameters.SECRET;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.SecretList;
-import org.personalcontainers.core.api.SetSecretRequest;
-import org.personalcontainers.core.api.SetSecretResult;
+import org.personalcontainers.core.api.workload.SecretList;
+import org.personalcontainers.core.api.workload.SetSecretRequest;
+import org.personalcontainers.core.api.workload.SetSecretResult;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -25,10 +25,10 @@ record SecretEndpoints(ApiContext context) {
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_SECRETS, this::secrets),
-        ApiRoute.of(ApiEndpoints.SET_SECRET, this::set),
-        ApiRoute.of(ApiEndpoints.ROTATE_SECRET, this::rotate),
-        ApiRoute.of(ApiEndpoints.REMOVE_SECRET, this::remove));
+        ApiRoute.of(WorkloadApi.LIST_SECRETS, this::secrets),
+        ApiRoute.of(WorkloadApi.SET_SECRET, this::set),
+        ApiRoute.of(WorkloadApi.ROTATE_SECRET, this::rotate),
+        ApiRoute.of(WorkloadApi.REMOVE_SECRET, this::remove));
   }
 
   private SecretList secrets(ApiRequest apiRequest) {

@@ -5,7 +5,7 @@ import static org.personalcontainers.core.api.ApiParameters.STACK;
 
 import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.manager.workload.source.SourceService;
 
 /** Endpoints for Git sources. */
@@ -13,36 +13,36 @@ record SourceEndpoints(SourceService sources) {
   /** The next commit would undo these. Stopping, restarting and restoring stay possible. */
   private static final List<ApiEndpoint<?, ?>> EDITS =
       List.of(
-          ApiEndpoints.DEPLOY_STACK,
-          ApiEndpoints.DEPLOY_COMPOSE,
-          ApiEndpoints.DEPLOY_FROM_CATALOGUE,
-          ApiEndpoints.CREATE_APP,
-          ApiEndpoints.DEPLOY_APP,
-          ApiEndpoints.UPDATE_APP,
-          ApiEndpoints.BEGIN_IMPORT,
-          ApiEndpoints.UPLOAD_BIND_SOURCE,
-          ApiEndpoints.UPDATE_STACK_IMAGES,
-          ApiEndpoints.SCALE_STACK,
-          ApiEndpoints.ROLLBACK_STACK,
-          ApiEndpoints.REMOVE_STACK);
+          WorkloadApi.DEPLOY_STACK,
+          WorkloadApi.DEPLOY_COMPOSE,
+          WorkloadApi.DEPLOY_FROM_CATALOGUE,
+          WorkloadApi.CREATE_APP,
+          WorkloadApi.DEPLOY_APP,
+          WorkloadApi.UPDATE_APP,
+          WorkloadApi.BEGIN_IMPORT,
+          WorkloadApi.UPLOAD_BIND_SOURCE,
+          WorkloadApi.UPDATE_STACK_IMAGES,
+          WorkloadApi.SCALE_STACK,
+          WorkloadApi.ROLLBACK_STACK,
+          WorkloadApi.REMOVE_STACK);
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_SOURCES, _ -> sources.list()),
+        ApiRoute.of(WorkloadApi.LIST_SOURCES, _ -> sources.list()),
         ApiRoute.of(
-            ApiEndpoints.SET_SOURCE,
+            WorkloadApi.SET_SOURCE,
             (request, body) -> sources.set(request, request.path(SOURCE), body)),
         ApiRoute.of(
-            ApiEndpoints.SYNC_SOURCE,
+            WorkloadApi.SYNC_SOURCE,
             (request, body) -> sources.sync(request, request.path(SOURCE), body.force())),
         ApiRoute.of(
-            ApiEndpoints.ATTACH_STACK,
+            WorkloadApi.ATTACH_STACK,
             request -> sources.attach(request, request.path(SOURCE), request.path(STACK))),
         ApiRoute.of(
-            ApiEndpoints.DETACH_STACK,
+            WorkloadApi.DETACH_STACK,
             request -> sources.detach(request, request.path(SOURCE), request.path(STACK))),
         ApiRoute.of(
-            ApiEndpoints.REMOVE_SOURCE, request -> sources.remove(request, request.path(SOURCE))));
+            WorkloadApi.REMOVE_SOURCE, request -> sources.remove(request, request.path(SOURCE))));
   }
 
   /**
@@ -55,7 +55,7 @@ record SourceEndpoints(SourceService sources) {
         : new ApiRoute(
             route.endpoint(),
             request -> {
-              if (!route.endpoint().equals(ApiEndpoints.DEPLOY_STACK) || !request.isDryRun()) {
+              if (!route.endpoint().equals(WorkloadApi.DEPLOY_STACK) || !request.isDryRun()) {
                 sources.requireDetached(request.path(STACK));
               }
               return route.handler().handle(request);

@@ -2,15 +2,17 @@ package org.personalcontainers.manager.api;
 
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.PlanResponse;
-import org.personalcontainers.core.api.RecoveryResult;
-import org.personalcontainers.core.api.RevisionList;
-import org.personalcontainers.core.api.SetVipRequest;
-import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.RecoveryResult;
+import org.personalcontainers.core.api.cluster.SetVipRequest;
+import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.PlanResponse;
+import org.personalcontainers.core.api.control.RevisionList;
+import org.personalcontainers.core.api.control.SpecRevision;
+import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -29,22 +31,22 @@ record SpecEndpoints(ApiContext context) {
   List<ApiRoute> all() {
     ShareService shares = new ShareService(context);
     return List.of(
-        ApiRoute.of(ApiEndpoints.GET_SPEC, this::spec),
-        ApiRoute.of(ApiEndpoints.APPLY_SPEC, this::apply),
-        ApiRoute.of(ApiEndpoints.SET_VIP, this::setVip),
-        ApiRoute.of(ApiEndpoints.LIST_SHARES, _ -> shares.list()),
+        ApiRoute.of(ControlApi.GET_SPEC, this::spec),
+        ApiRoute.of(ControlApi.APPLY_SPEC, this::apply),
+        ApiRoute.of(ClusterApi.SET_VIP, this::setVip),
+        ApiRoute.of(StorageApi.LIST_SHARES, _ -> shares.list()),
         ApiRoute.of(
-            ApiEndpoints.SET_SHARE,
+            StorageApi.SET_SHARE,
             (request, settings) ->
                 shares.set(request.path(ApiParameters.SHARE), settings, request)),
         ApiRoute.of(
-            ApiEndpoints.REMOVE_SHARE,
+            StorageApi.REMOVE_SHARE,
             request -> shares.remove(request.path(ApiParameters.SHARE), request)),
-        ApiRoute.of(ApiEndpoints.PLAN_SPEC, this::plan),
-        ApiRoute.of(ApiEndpoints.LIST_REVISIONS, this::history),
-        ApiRoute.of(ApiEndpoints.GET_REVISION, this::getRevision),
-        ApiRoute.of(ApiEndpoints.ROLLBACK_SPEC, this::rollback),
-        ApiRoute.of(ApiEndpoints.RECOVER, this::recover));
+        ApiRoute.of(ControlApi.PLAN_SPEC, this::plan),
+        ApiRoute.of(ControlApi.LIST_REVISIONS, this::history),
+        ApiRoute.of(ControlApi.GET_REVISION, this::getRevision),
+        ApiRoute.of(ControlApi.ROLLBACK_SPEC, this::rollback),
+        ApiRoute.of(ClusterApi.RECOVER, this::recover));
   }
 
   private RecoveryResult recover(ApiRequest apiRequest) {

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Supplier;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.PlanResponse;
-import org.personalcontainers.core.api.RestartStackRequest;
-import org.personalcontainers.core.api.ScaleStackRequest;
-import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.api.StackPasswordList;
+import org.personalcontainers.core.api.control.PlanResponse;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.RestartStackRequest;
+import org.personalcontainers.core.api.workload.ScaleStackRequest;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.StackPasswordList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.VariableName;
@@ -58,34 +58,33 @@ record StackEndpoints(
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_STACKS, this::list),
-        ApiRoute.of(ApiEndpoints.GET_STACK_SOURCE, request -> historyView(request).source()),
-        ApiRoute.of(ApiEndpoints.GET_STACK, request -> historyView(request).details(request)),
-        ApiRoute.of(ApiEndpoints.GET_STACK_HISTORY, request -> historyView(request).history()),
-        ApiRoute.of(ApiEndpoints.READ_STACK_PASSWORDS, this::passwords),
+        ApiRoute.of(WorkloadApi.LIST_STACKS, this::list),
+        ApiRoute.of(WorkloadApi.GET_STACK_SOURCE, request -> historyView(request).source()),
+        ApiRoute.of(WorkloadApi.GET_STACK, request -> historyView(request).details(request)),
+        ApiRoute.of(WorkloadApi.GET_STACK_HISTORY, request -> historyView(request).history()),
+        ApiRoute.of(WorkloadApi.READ_STACK_PASSWORDS, this::passwords),
         ApiRoute.of(
-            ApiEndpoints.LIST_STACK_OWNERS,
-            _ -> StackOwnership.read(context.cluster().documents())),
+            WorkloadApi.LIST_STACK_OWNERS, _ -> StackOwnership.read(context.cluster().documents())),
         ApiRoute.of(
-            ApiEndpoints.SET_STACK_OWNER,
+            WorkloadApi.SET_STACK_OWNER,
             (request, change) ->
                 new StackOwnership(context, request.path(STACK)).transfer(change.owner(), request)),
-        ApiRoute.of(ApiEndpoints.SCALE_STACK, this::scale),
-        ApiRoute.of(ApiEndpoints.RESTART_STACK, this::restart),
+        ApiRoute.of(WorkloadApi.SCALE_STACK, this::scale),
+        ApiRoute.of(WorkloadApi.RESTART_STACK, this::restart),
         ApiRoute.of(
-            ApiEndpoints.DEPLOY_STACK,
+            WorkloadApi.DEPLOY_STACK,
             (apiRequest, request) -> deploy(apiRequest, request, Optional.empty(), false)),
         ApiRoute.of(
-            ApiEndpoints.UPLOAD_BIND_SOURCE,
+            WorkloadApi.UPLOAD_BIND_SOURCE,
             (apiRequest, piece) -> uploads.upload(apiRequest.path(STACK), piece, apiRequest)),
-        ApiRoute.of(ApiEndpoints.GET_IMPORT, request -> composeImport(request).status()),
-        ApiRoute.of(ApiEndpoints.BEGIN_IMPORT, this::beginImport),
-        ApiRoute.of(ApiEndpoints.RESUME_IMPORT, request -> composeImport(request).resume(request)),
-        ApiRoute.of(ApiEndpoints.FINISH_IMPORT, request -> composeImport(request).finish(request)),
-        ApiRoute.of(ApiEndpoints.ROLLBACK_STACK, this::rollback),
-        ApiRoute.of(ApiEndpoints.STOP_STACK, this::stop),
-        ApiRoute.of(ApiEndpoints.START_STACK, this::start),
-        ApiRoute.of(ApiEndpoints.REMOVE_STACK, this::remove));
+        ApiRoute.of(WorkloadApi.GET_IMPORT, request -> composeImport(request).status()),
+        ApiRoute.of(WorkloadApi.BEGIN_IMPORT, this::beginImport),
+        ApiRoute.of(WorkloadApi.RESUME_IMPORT, request -> composeImport(request).resume(request)),
+        ApiRoute.of(WorkloadApi.FINISH_IMPORT, request -> composeImport(request).finish(request)),
+        ApiRoute.of(WorkloadApi.ROLLBACK_STACK, this::rollback),
+        ApiRoute.of(WorkloadApi.STOP_STACK, this::stop),
+        ApiRoute.of(WorkloadApi.START_STACK, this::start),
+        ApiRoute.of(WorkloadApi.REMOVE_STACK, this::remove));
   }
 
   private StackList list(ApiRequest apiRequest) throws InterruptedException {

@@ -3,9 +3,9 @@ package org.personalcontainers.manager.api;
 import static org.personalcontainers.core.api.ApiParameters.STACK;
 
 import java.util.List;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.workload.FileTransfers;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.manager.workload.deploy.ComposeImport;
 import org.personalcontainers.manager.workload.files.StackFileRelay;
 import org.personalcontainers.manager.workload.files.VolumePreparation;
@@ -15,37 +15,37 @@ record StackFileEndpoints(StackFileRelay relay, VolumePreparation volumes) {
   List<ApiRoute> all() {
     return List.of(
         ApiRoute.of(
-            ApiEndpoints.PREPARE_MOUNT,
+            WorkloadApi.PREPARE_MOUNT,
             (request, space) ->
                 volumes.prepare(request, request.path(STACK), path(request), space)),
         ApiRoute.of(
-            ApiEndpoints.LIST_STACK_FILES,
+            WorkloadApi.LIST_STACK_FILES,
             request -> relay.list(request.path(STACK), path(request))),
         new ApiRoute(
-            ApiEndpoints.DOWNLOAD_STACK_FILE,
+            WorkloadApi.DOWNLOAD_STACK_FILE,
             request ->
                 relay.download(
                     request, request.path(STACK), path(request), request::isStillAuthorized)),
         ApiRoute.of(
-            ApiEndpoints.DELETE_STACK_FILE,
+            WorkloadApi.DELETE_STACK_FILE,
             request -> relay.delete(request, request.path(STACK), path(request))),
         ApiRoute.of(
-            ApiEndpoints.BEGIN_FILE_UPLOAD,
+            WorkloadApi.BEGIN_FILE_UPLOAD,
             (request, upload) -> relay.begin(request.path(STACK), path(request), upload)),
         ApiRoute.of(
-            ApiEndpoints.BEGIN_IMPORT_UPLOAD,
+            WorkloadApi.BEGIN_IMPORT_UPLOAD,
             (request, copy) ->
                 relay.beginImport(
                     request.path(STACK), path(request), ComposeImport.required(request), copy)),
         ApiRoute.of(
-            ApiEndpoints.READ_IMPORT_UPLOAD,
+            WorkloadApi.READ_IMPORT_UPLOAD,
             request -> relay.read(request.path(STACK), upload(request))),
         ApiRoute.ofBytes(
-            ApiEndpoints.WRITE_FILE_UPLOAD,
+            WorkloadApi.WRITE_FILE_UPLOAD,
             (request, chunk) ->
                 relay.write(request.path(STACK), upload(request), offset(request), chunk)),
         ApiRoute.of(
-            ApiEndpoints.FINISH_FILE_UPLOAD,
+            WorkloadApi.FINISH_FILE_UPLOAD,
             request ->
                 relay.finish(
                     request,

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.StackList;
-import org.personalcontainers.core.api.StackLogs;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.StackLogs;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StackName;
@@ -26,7 +26,7 @@ record StackLogEndpoints(ApiContext context) {
   private static final int MAX_SERVICES = 40;
 
   List<ApiRoute> all() {
-    return List.of(ApiRoute.of(ApiEndpoints.GET_STACK_LOGS, this::logs));
+    return List.of(ApiRoute.of(WorkloadApi.GET_STACK_LOGS, this::logs));
   }
 
   private StackLogs logs(ApiRequest apiRequest) {

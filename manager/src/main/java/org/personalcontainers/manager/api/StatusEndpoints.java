@@ -6,16 +6,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApprovalList;
-import org.personalcontainers.core.api.ClusterInfo;
-import org.personalcontainers.core.api.ClusterStatus;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.NetworkList;
-import org.personalcontainers.core.api.NodeSafety;
-import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.ClusterInfo;
+import org.personalcontainers.core.api.cluster.NetworkList;
+import org.personalcontainers.core.api.cluster.NodeSafety;
+import org.personalcontainers.core.api.control.ApprovalList;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.storage.VolumeList;
+import org.personalcontainers.core.api.storage.VolumeStatusList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -69,16 +72,16 @@ record StatusEndpoints(
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.GET_CLUSTER, this::clusterInfo),
-        ApiRoute.of(ApiEndpoints.GET_STATUS, this::status),
-        ApiRoute.of(ApiEndpoints.GET_HEALTH, _ -> monitor().report(monitor().verifiedSnapshot())),
-        ApiRoute.of(ApiEndpoints.LIST_APPROVALS, this::approvals),
-        ApiRoute.of(ApiEndpoints.APPROVE, this::approve),
-        ApiRoute.of(ApiEndpoints.LIST_NETWORKS, this::networks),
-        ApiRoute.of(ApiEndpoints.LIST_VOLUMES, this::volumes),
-        ApiRoute.of(ApiEndpoints.GET_VOLUME_STATUS, this::volumeStatus),
-        ApiRoute.of(ApiEndpoints.GET_TRACE, _ -> tracer.trace()),
-        ApiRoute.of(ApiEndpoints.CHECK_NODE_SAFETY, this::nodeSafety));
+        ApiRoute.of(ClusterApi.GET_CLUSTER, this::clusterInfo),
+        ApiRoute.of(MonitoringApi.GET_STATUS, this::status),
+        ApiRoute.of(MonitoringApi.GET_HEALTH, _ -> monitor().report(monitor().verifiedSnapshot())),
+        ApiRoute.of(ControlApi.LIST_APPROVALS, this::approvals),
+        ApiRoute.of(ControlApi.APPROVE, this::approve),
+        ApiRoute.of(ClusterApi.LIST_NETWORKS, this::networks),
+        ApiRoute.of(StorageApi.LIST_VOLUMES, this::volumes),
+        ApiRoute.of(StorageApi.GET_VOLUME_STATUS, this::volumeStatus),
+        ApiRoute.of(ControlApi.GET_TRACE, _ -> tracer.trace()),
+        ApiRoute.of(ClusterApi.CHECK_NODE_SAFETY, this::nodeSafety));
   }
 
   private ClusterInfo clusterInfo(ApiRequest apiRequest) {

@@ -1,10 +1,10 @@
 package org.personalcontainers.manager.api;
 
 import java.util.List;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ClusterUsage;
-import org.personalcontainers.core.api.RecentUsage;
+import org.personalcontainers.core.api.monitoring.ClusterUsage;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.monitoring.RecentUsage;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -14,10 +14,10 @@ import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 record UsageEndpoints(ApiContext context, UsageMonitor usage) {
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.GET_USAGE, this::currentUsage),
-        ApiRoute.of(ApiEndpoints.GET_RECENT_USAGE, this::lastHour),
-        ApiRoute.of(ApiEndpoints.GET_NODE_USAGE, this::nodeHistory),
-        ApiRoute.of(ApiEndpoints.GET_SERVICE_USAGE, this::serviceHistory));
+        ApiRoute.of(MonitoringApi.GET_USAGE, this::currentUsage),
+        ApiRoute.of(MonitoringApi.GET_RECENT_USAGE, this::lastHour),
+        ApiRoute.of(MonitoringApi.GET_NODE_USAGE, this::nodeHistory),
+        ApiRoute.of(MonitoringApi.GET_SERVICE_USAGE, this::serviceHistory));
   }
 
   private ClusterUsage currentUsage(ApiRequest apiRequest) throws InterruptedException {

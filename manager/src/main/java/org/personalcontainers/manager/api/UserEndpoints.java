@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BrowserLogin;
-import org.personalcontainers.core.api.CallerIdentity;
-import org.personalcontainers.core.api.CallerIdentity.Method;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.TokenList;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.BrowserLogin;
+import org.personalcontainers.core.api.access.CallerIdentity;
+import org.personalcontainers.core.api.access.CallerIdentity.Method;
+import org.personalcontainers.core.api.access.Enrollment;
+import org.personalcontainers.core.api.access.TokenList;
+import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.IpAddress;
@@ -53,26 +53,25 @@ record UserEndpoints(
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(ApiEndpoints.LIST_USERS, request -> users(request).list()),
-        ApiRoute.of(ApiEndpoints.ADD_USER, this::add),
-        ApiRoute.of(ApiEndpoints.CREATE_ENROLLMENT, this::enroll),
-        ApiRoute.of(ApiEndpoints.SET_USER_ROLE, this::setRole),
-        ApiRoute.of(ApiEndpoints.CHANGE_USER_APPS, this::changeApps),
-        ApiRoute.of(ApiEndpoints.SET_PASSWORD, this::setPassword),
-        ApiRoute.of(
-            ApiEndpoints.ENABLE_TOTP, (request, body) -> setTotp(request, Optional.of(body))),
-        ApiRoute.of(ApiEndpoints.DISABLE_TOTP, request -> setTotp(request, Optional.empty())),
-        ApiRoute.of(ApiEndpoints.REMOVE_USER, this::remove),
-        ApiRoute.of(ApiEndpoints.REDEEM_ENROLLMENT, this::redeem),
-        ApiRoute.of(ApiEndpoints.COMPLETE_ENROLLMENT, this::complete),
-        ApiRoute.of(ApiEndpoints.LIST_TOKENS, request -> tokens(request).list(request.caller())),
-        ApiRoute.of(ApiEndpoints.CREATE_TOKEN, this::createToken),
-        ApiRoute.of(ApiEndpoints.REMOVE_TOKEN, this::removeToken),
-        ApiRoute.of(ApiEndpoints.LOGIN, this::login),
-        ApiRoute.streaming(ApiEndpoints.BROWSER_LOGIN, this::browserLogin),
-        ApiRoute.of(ApiEndpoints.CREATE_LOGIN_LINK, this::createLoginLink),
-        ApiRoute.of(ApiEndpoints.LOGOUT, this::logout),
-        ApiRoute.of(ApiEndpoints.WHOAMI, request -> userService.identity(request.caller())));
+        ApiRoute.of(AccessApi.LIST_USERS, request -> users(request).list()),
+        ApiRoute.of(AccessApi.ADD_USER, this::add),
+        ApiRoute.of(AccessApi.CREATE_ENROLLMENT, this::enroll),
+        ApiRoute.of(AccessApi.SET_USER_ROLE, this::setRole),
+        ApiRoute.of(AccessApi.CHANGE_USER_APPS, this::changeApps),
+        ApiRoute.of(AccessApi.SET_PASSWORD, this::setPassword),
+        ApiRoute.of(AccessApi.ENABLE_TOTP, (request, body) -> setTotp(request, Optional.of(body))),
+        ApiRoute.of(AccessApi.DISABLE_TOTP, request -> setTotp(request, Optional.empty())),
+        ApiRoute.of(AccessApi.REMOVE_USER, this::remove),
+        ApiRoute.of(AccessApi.REDEEM_ENROLLMENT, this::redeem),
+        ApiRoute.of(AccessApi.COMPLETE_ENROLLMENT, this::complete),
+        ApiRoute.of(AccessApi.LIST_TOKENS, request -> tokens(request).list(request.caller())),
+        ApiRoute.of(AccessApi.CREATE_TOKEN, this::createToken),
+        ApiRoute.of(AccessApi.REMOVE_TOKEN, this::removeToken),
+        ApiRoute.of(AccessApi.LOGIN, this::login),
+        ApiRoute.streaming(AccessApi.BROWSER_LOGIN, this::browserLogin),
+        ApiRoute.of(AccessApi.CREATE_LOGIN_LINK, this::createLoginLink),
+        ApiRoute.of(AccessApi.LOGOUT, this::logout),
+        ApiRoute.of(AccessApi.WHOAMI, request -> userService.identity(request.caller())));
   }
 
   private UserService users(ApiRequest request) {
@@ -211,7 +210,7 @@ record UserEndpoints(
   }
 
   private void completeOnLeader(NodeName leader, String id, KeyFingerprint key) {
-    ApiEndpoint<?, ?> endpoint = ApiEndpoints.COMPLETE_ENROLLMENT;
+    ApiEndpoint<?, ?> endpoint = AccessApi.COMPLETE_ENROLLMENT;
     byte[] body = COMPLETION.write(new Enrollment.Completion(id, key.value()));
     ServerRequest request =
         new ServerRequest(

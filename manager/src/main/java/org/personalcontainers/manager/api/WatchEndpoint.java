@@ -16,13 +16,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.ClusterUpdate;
-import org.personalcontainers.core.api.ClusterUsage;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterUpdate;
+import org.personalcontainers.core.api.monitoring.ClusterUsage;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.workload.StackList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -97,7 +98,7 @@ final class WatchEndpoint {
   }
 
   ApiRoute route() {
-    return new ApiRoute(ApiEndpoints.WATCH, this::open);
+    return new ApiRoute(MonitoringApi.WATCH, this::open);
   }
 
   private ServerResponse open(ApiRequest request) {
@@ -176,7 +177,7 @@ final class WatchEndpoint {
   }
 
   private Optional<Encoded> pollStatus(Optional<Encoded> previous) throws InterruptedException {
-    Optional<ClusterStatus> polled = get(ApiEndpoints.GET_STATUS, previous).map(STATUS::read);
+    Optional<ClusterStatus> polled = get(MonitoringApi.GET_STATUS, previous).map(STATUS::read);
     polled.ifPresent(
         found -> {
           boolean fromLeader = found.leader().isPresent() && found.cached().isEmpty();
@@ -205,7 +206,7 @@ final class WatchEndpoint {
   }
 
   private Optional<Encoded> pollStacks(Optional<Encoded> previous) throws InterruptedException {
-    return get(ApiEndpoints.LIST_STACKS, previous)
+    return get(WorkloadApi.LIST_STACKS, previous)
         .map(json -> new Encoded(STACKS.read(json).hash(), json))
         .filter(polled -> previous.stream().noneMatch(old -> old.hash().equals(polled.hash())));
   }

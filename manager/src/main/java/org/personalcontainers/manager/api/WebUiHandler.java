@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
-import org.personalcontainers.core.api.ApiEndpoints;
+import org.personalcontainers.core.api.access.AccessApi;
 import org.personalcontainers.manager.access.SessionCookie;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -55,8 +55,8 @@ public record WebUiHandler(String directory, RequestHandler api) implements Requ
   }
 
   private static boolean isLogout(ServerRequest request) {
-    return request.method().equals(ApiEndpoints.LOGOUT.method())
-        && request.path().equals(ApiEndpoints.LOGOUT.path());
+    return request.method().equals(AccessApi.LOGOUT.method())
+        && request.path().equals(AccessApi.LOGOUT.path());
   }
 
   private ServerResponse page(ServerRequest request) {

@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.Enrollment;
-import org.personalcontainers.core.api.RevisionList;
-import org.personalcontainers.core.api.SpecRevision;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.Enrollment;
+import org.personalcontainers.core.api.access.UserList;
+import org.personalcontainers.core.api.control.RevisionList;
+import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.access.Caller;
@@ -154,7 +154,7 @@ class ApiAuthenticationTest {
   private Enrollment.Created createEnrollment(String name) throws InterruptedException {
     users.send(
         UserApiFixture.ROOT,
-        ApiEndpoints.ADD_USER
+        AccessApi.ADD_USER
             .with(ApiParameters.USER, new UserName(name))
             .withBody(new UserList.AddRequest(UserRole.ADMIN, Enrollment.Purpose.API)));
     return users.ok(UserApiFixture.ROOT, UserApiFixture.enrollment(name, Enrollment.Purpose.API));

@@ -16,10 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.TokenList;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.index.ApiEndpoints;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -244,7 +248,7 @@ class ApiRolesTest {
         } else if (LEVELS.indexOf(required) > LEVELS.indexOf(role.label())) {
           assertEquals(403, response.status(), context);
           assertTrue(context.contains("requires the " + required + " role"), context);
-        } else if (endpoint.equals(ApiEndpoints.DISABLE_TOTP)
+        } else if (endpoint.equals(AccessApi.DISABLE_TOTP)
             && (role != UserRole.ADMIN || !client.equals(certificate))) {
           // The request names another user.
           assertEquals(403, response.status(), context);
@@ -255,7 +259,7 @@ class ApiRolesTest {
       if (token.isPresent()) {
         users.send(
             certificate,
-            ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.get().token().id()));
+            AccessApi.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.get().token().id()));
       }
     }
   }
@@ -265,7 +269,7 @@ class ApiRolesTest {
     UserApiFixture users = new UserApiFixture("nothing-to-do");
     Client removed = users.add("anna", UserRole.ADMIN);
     Client token = Client.of(users.token(removed));
-    users.ok(UserApiFixture.ROOT, UserApiFixture.forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    users.ok(UserApiFixture.ROOT, UserApiFixture.forUser(AccessApi.REMOVE_USER, "anna"));
     for (ApiEndpoint<?, ?> endpoint : ApiEndpoints.all()) {
       boolean open = "none".equals(requiredAccess().get(endpoint.toString()));
       assertEquals(
@@ -296,15 +300,15 @@ class ApiRolesTest {
 
     for (ApiEndpoint<?, ?> endpoint :
         List.of(
-            ApiEndpoints.GET_SUPPORT_FILES,
-            ApiEndpoints.GET_NODE_SUPPORT_FILES,
-            ApiEndpoints.READ_STACK_PASSWORDS,
-            ApiEndpoints.GET_SPEC)) {
+            MonitoringApi.GET_SUPPORT_FILES,
+            MonitoringApi.GET_NODE_SUPPORT_FILES,
+            WorkloadApi.READ_STACK_PASSWORDS,
+            ControlApi.GET_SPEC)) {
       assertEquals(503, status(users, admin, endpoint), endpoint.toString());
     }
-    assertEquals(200, status(users, UserApiFixture.ROOT, ApiEndpoints.GET_SUPPORT_FILES));
-    assertEquals(200, status(users, admin, ApiEndpoints.GET_STATUS));
-    assertEquals(200, status(users, admin, ApiEndpoints.RUN_DIAGNOSTICS));
+    assertEquals(200, status(users, UserApiFixture.ROOT, MonitoringApi.GET_SUPPORT_FILES));
+    assertEquals(200, status(users, admin, MonitoringApi.GET_STATUS));
+    assertEquals(200, status(users, admin, MonitoringApi.RUN_DIAGNOSTICS));
   }
 
   /** Covers every endpoint, including those that are added later. */
@@ -334,8 +338,8 @@ class ApiRolesTest {
         }
       }
     }
-    assertEquals(200, status(users, limited, ApiEndpoints.GET_STACK, "shop"));
-    assertEquals(200, status(users, dora, ApiEndpoints.GET_STACK, "wiki"));
+    assertEquals(200, status(users, limited, WorkloadApi.GET_STACK, "shop"));
+    assertEquals(200, status(users, dora, WorkloadApi.GET_STACK, "wiki"));
   }
 
   /** Only a stack in the path is checked automatically, so each other endpoint needs a review. */
@@ -343,14 +347,14 @@ class ApiRolesTest {
   void deployerEndpointsWithoutStackAreKnown() {
     assertEquals(
         Set.of(
-            ApiEndpoints.PUSH_IMAGE,
-            ApiEndpoints.PUSH_IMAGE_CHUNK,
-            ApiEndpoints.SEND_EXEC_INPUT,
-            ApiEndpoints.SET_SECRET,
-            ApiEndpoints.ROTATE_SECRET,
-            ApiEndpoints.REMOVE_SECRET,
-            ApiEndpoints.SYNC_SOURCE,
-            ApiEndpoints.LIST_REGISTRIES),
+            WorkloadApi.PUSH_IMAGE,
+            WorkloadApi.PUSH_IMAGE_CHUNK,
+            WorkloadApi.SEND_EXEC_INPUT,
+            WorkloadApi.SET_SECRET,
+            WorkloadApi.ROTATE_SECRET,
+            WorkloadApi.REMOVE_SECRET,
+            WorkloadApi.SYNC_SOURCE,
+            WorkloadApi.LIST_REGISTRIES),
         ApiEndpoints.all().stream()
             .filter(endpoint -> endpoint.role().equals(Optional.of(UserRole.DEPLOYER)))
             .filter(endpoint -> !endpoint.isPathParameter(ApiParameters.STACK))

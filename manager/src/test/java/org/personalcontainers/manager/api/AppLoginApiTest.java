@@ -15,13 +15,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.AppLinks;
-import org.personalcontainers.core.api.BrowserLogin;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.AppLinks;
+import org.personalcontainers.core.api.access.BrowserLogin;
+import org.personalcontainers.core.api.access.UserList;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.login.LoginCode;
 import org.personalcontainers.core.spec.StackName;
@@ -45,13 +46,13 @@ class AppLoginApiTest {
     users.ok(ROOT, UserApiFixture.addition("ben", UserRole.GUEST));
     users.ok(
         ROOT,
-        UserApiFixture.forUser(ApiEndpoints.CHANGE_USER_APPS, "ben")
+        UserApiFixture.forUser(AccessApi.CHANGE_USER_APPS, "ben")
             .withBody(new UserList.AppsChange(List.of(new StackName("wiki")), List.of())));
     String code =
         users
             .ok(
                 ROOT,
-                ApiEndpoints.CREATE_LOGIN_LINK.call(
+                AccessApi.CREATE_LOGIN_LINK.call(
                     new BrowserLogin.LinkRequest(Optional.of(new UserName("ben")))))
             .code();
     UserApiFixture.Client page = UserApiFixture.ANONYMOUS.with("x-requested-with", "fetch");
@@ -61,14 +62,14 @@ class AppLoginApiTest {
             .handle(
                 page.request(
                     "POST",
-                    ApiEndpoints.BROWSER_LOGIN.path(),
+                    AccessApi.BROWSER_LOGIN.path(),
                     new TreeMap<>(),
                     "{\"code\":\"%s\"}".formatted(code).getBytes(StandardCharsets.UTF_8)));
     guest = page.with("cookie", login.cookie().orElseThrow().split(";", 2)[0]);
   }
 
   private static ApiCall<?, AppLinks.Redirect> open(String stack, String url) {
-    return ApiEndpoints.OPEN_APP
+    return AccessApi.OPEN_APP
         .call(new AppLinks.OpenRequest(url, "state"))
         .with(ApiParameters.STACK, new StackName(stack));
   }
@@ -79,11 +80,10 @@ class AppLoginApiTest {
 
     assertEquals(
         List.of(new AppLinks.App(new StackName("wiki"), List.of("https://wiki.example.org"))),
-        users.ok(guest, ApiEndpoints.LIST_OWN_APPS.call()).apps());
+        users.ok(guest, AccessApi.LIST_OWN_APPS.call()).apps());
     assertEquals(403, users.status(guest, open("photos", "https://photos.example.org/")));
-    assertEquals(403, users.status(guest, ApiEndpoints.LIST_STACKS.call()));
-    assertFalse(
-        users.api().authenticator().canReadMetrics(guest.request(ApiEndpoints.WHOAMI.call())));
+    assertEquals(403, users.status(guest, WorkloadApi.LIST_STACKS.call()));
+    assertFalse(users.api().authenticator().canReadMetrics(guest.request(AccessApi.WHOAMI.call())));
     assertEquals(
         403,
         users

@@ -15,15 +15,15 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.BrowserLogin;
-import org.personalcontainers.core.api.CallerIdentity;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.TokenList;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.BrowserLogin;
+import org.personalcontainers.core.api.access.CallerIdentity;
+import org.personalcontainers.core.api.access.Enrollment;
+import org.personalcontainers.core.api.access.TokenList;
+import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.manager.access.UserAuthenticator;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 import org.personalcontainers.transport.http.ServerResponse;
@@ -31,7 +31,7 @@ import org.personalcontainers.transport.http.ServerResponse;
 /** Tests session cookies, login links and what a session can do. */
 class BrowserSessionTest {
   private static final String PASSWORD = "correct horse battery";
-  private static final ApiCall<NoBody, CallerIdentity> WHOAMI = ApiEndpoints.WHOAMI.call();
+  private static final ApiCall<NoBody, CallerIdentity> WHOAMI = AccessApi.WHOAMI.call();
   private static final Client NAVIGATION =
       ANONYMOUS.with("host", "cluster.example.org").with("sec-fetch-site", "same-origin");
   private static final Client PAGE =
@@ -56,7 +56,7 @@ class BrowserSessionTest {
         cookie);
     assertFalse(UserApiFixture.text(response).contains("pcctl_"));
     assertEquals(CallerIdentity.Method.SESSION, users.ok(browser, WHOAMI).method());
-    users.ok(browser, ApiEndpoints.LOGOUT.call());
+    users.ok(browser, AccessApi.LOGOUT.call());
     assertEquals(401, users.status(browser, WHOAMI));
   }
 
@@ -74,7 +74,7 @@ class BrowserSessionTest {
             PAGE.with("origin", "null"),
             PAGE.with("sec-fetch-site", "same-site"))) {
       Client client = forged.with("cookie", cookie);
-      ServerResponse logout = handler.handle(client.request(ApiEndpoints.LOGOUT.call()));
+      ServerResponse logout = handler.handle(client.request(AccessApi.LOGOUT.call()));
       assertEquals(403, logout.status(), forged.toString());
       assertEquals(Optional.empty(), logout.cookie());
       assertEquals(403, users.status(client, WHOAMI), forged.toString());
@@ -93,7 +93,7 @@ class BrowserSessionTest {
   @Test
   void doesNotEndUnknownSessionBeforeALeaderIsReady() throws InterruptedException {
     Client browser = session("anna");
-    users.ok(browser, ApiEndpoints.LOGOUT.call());
+    users.ok(browser, AccessApi.LOGOUT.call());
 
     users.fixture().cluster().loseLeader();
     assertEquals(503, users.status(browser, WHOAMI));
@@ -175,7 +175,7 @@ class BrowserSessionTest {
     assertEquals(403, users.status(berta, setPassword("anna")));
     users.ok(
         admin,
-        forUser(ApiEndpoints.SET_USER_ROLE, "berta")
+        forUser(AccessApi.SET_USER_ROLE, "berta")
             .withBody(new UserList.RoleChange(UserRole.ADMIN)));
     users.ok(berta, setPassword("anna"));
     assertEquals(401, users.status(admin, WHOAMI));
@@ -186,7 +186,7 @@ class BrowserSessionTest {
     Client browser = session("anna");
     Client token = Client.of(users.token(browser));
 
-    users.ok(browser, ApiEndpoints.LOGOUT.call());
+    users.ok(browser, AccessApi.LOGOUT.call());
     users.fixture().advanceClock(Duration.ofDays(89));
 
     assertEquals(200, users.status(token, WHOAMI));
@@ -221,17 +221,17 @@ class BrowserSessionTest {
   }
 
   static ApiCall<?, BrowserLogin.Link> link(String user) {
-    return ApiEndpoints.CREATE_LOGIN_LINK.call(
+    return AccessApi.CREATE_LOGIN_LINK.call(
         new BrowserLogin.LinkRequest(Optional.of(new UserName(user))));
   }
 
   static ApiCall<?, ?> login(String code) {
-    return ApiEndpoints.BROWSER_LOGIN.call(
+    return AccessApi.BROWSER_LOGIN.call(
         new BrowserLogin(Optional.empty(), Optional.empty(), Optional.of(code), Optional.empty()));
   }
 
   static ApiCall<?, ?> passwordLogin() {
-    return ApiEndpoints.BROWSER_LOGIN.call(
+    return AccessApi.BROWSER_LOGIN.call(
         new BrowserLogin(
             Optional.of(new UserName("anna")),
             Optional.of(PASSWORD),
@@ -240,12 +240,12 @@ class BrowserSessionTest {
   }
 
   private static ApiCall<?, ?> setPassword(String user) {
-    return forUser(ApiEndpoints.SET_PASSWORD, user)
+    return forUser(AccessApi.SET_PASSWORD, user)
         .withBody(new UserList.PasswordChange(PASSWORD, Optional.empty()));
   }
 
   private static ApiCall<?, ?> tokenFor(String user) {
-    return ApiEndpoints.CREATE_TOKEN.call(
+    return AccessApi.CREATE_TOKEN.call(
         new TokenList.CreateRequest(
             Optional.of(new UserName(user)),
             Optional.empty(),

@@ -19,21 +19,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.ApplySpecResult.Outcome;
-import org.personalcontainers.core.api.Catalogue;
-import org.personalcontainers.core.api.DeployComposeRequest;
-import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.api.DeployStackRequest.BindSource;
-import org.personalcontainers.core.api.DeployStackRequest.SourceType;
-import org.personalcontainers.core.api.DeployStackResult;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.api.ScaleStackRequest;
-import org.personalcontainers.core.api.SpecRevision;
-import org.personalcontainers.core.api.StackSource;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.control.ApplySpecResult.Outcome;
+import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.api.control.SpecRevision;
+import org.personalcontainers.core.api.workload.Catalogue;
+import org.personalcontainers.core.api.workload.DeployComposeRequest;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.DeployStackRequest.BindSource;
+import org.personalcontainers.core.api.workload.DeployStackRequest.SourceType;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.ScaleStackRequest;
+import org.personalcontainers.core.api.workload.StackSource;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
@@ -78,7 +79,7 @@ class DeployFormsTest {
   }
 
   private static ApiCall<?, DeployStackResult> app(String name, String fields) {
-    return app(ApiEndpoints.CREATE_APP, name, "'image': 'nginx:1', " + fields);
+    return app(WorkloadApi.CREATE_APP, name, "'image': 'nginx:1', " + fields);
   }
 
   private static ApiCall<?, DeployStackResult> app(
@@ -100,13 +101,13 @@ class DeployFormsTest {
   }
 
   private static ApiCall<?, DeployStackResult> builtIn(String name, Map<String, String> values) {
-    return call(ApiEndpoints.DEPLOY_FROM_CATALOGUE, name)
+    return call(WorkloadApi.DEPLOY_FROM_CATALOGUE, name)
         .withBody(new Catalogue.DeployRequest(new TreeMap<>(values), Optional.empty()));
   }
 
   /** A revision of 0 creates the stack. */
   private static ApiCall<?, DeployStackResult> compose(String name, String text, int revision) {
-    return call(ApiEndpoints.DEPLOY_COMPOSE, name)
+    return call(WorkloadApi.DEPLOY_COMPOSE, name)
         .withBody(
             new DeployComposeRequest(
                 text, new TreeMap<>(), Optional.of(revision).filter(number -> number > 0)));
@@ -123,11 +124,11 @@ class DeployFormsTest {
   }
 
   private StackSource source(String name) throws InterruptedException {
-    return users.ok(ROOT, call(ApiEndpoints.GET_STACK_SOURCE, name));
+    return users.ok(ROOT, call(WorkloadApi.GET_STACK_SOURCE, name));
   }
 
   private Catalogue.Setting setting(String stack, String name) throws InterruptedException {
-    return users.ok(ROOT, call(ApiEndpoints.GET_CATALOGUE_FORM, stack)).settings().stream()
+    return users.ok(ROOT, call(WorkloadApi.GET_CATALOGUE_FORM, stack)).settings().stream()
         .filter(setting -> setting.name().value().equals(name))
         .findFirst()
         .orElseThrow();
@@ -175,7 +176,7 @@ class DeployFormsTest {
   @Test
   void fileNameDoesNotMakeStackAnApp() throws InterruptedException {
     deploy(
-        call(ApiEndpoints.DEPLOY_STACK, "shop")
+        call(WorkloadApi.DEPLOY_STACK, "shop")
             .withBody(
                 new DeployStackRequest("app v2.yml", PLAIN, new TreeMap<>(), new TreeMap<>())));
     deploy(compose("shop", PLAIN.replace(":1", ":2"), 1));
@@ -193,14 +194,14 @@ class DeployFormsTest {
                 + env("'DB_PASSWORD': 'canary'")));
     AppSpec before = deployedApp("wiki");
 
-    deploy(app(ApiEndpoints.UPDATE_APP, "wiki", "'image': ':2'"));
+    deploy(app(WorkloadApi.UPDATE_APP, "wiki", "'image': ':2'"));
 
     assertEquals("nginx:2", deployedApp("wiki").image());
     assertEquals(before.web(), deployedApp("wiki").web());
     assertTrue(stacks.storedRevisions("wiki").getFirst().contains("canary"));
     assertEquals(
         ErrorCode.UNPROCESSABLE,
-        error(app(ApiEndpoints.UPDATE_APP, "other", "'replicas': 2")).code());
+        error(app(WorkloadApi.UPDATE_APP, "other", "'replicas': 2")).code());
   }
 
   @Test
@@ -210,10 +211,10 @@ class DeployFormsTest {
     String omitted = "'image': 'nginx:1', " + domain;
 
     assertEquals(
-        ErrorCode.UNPROCESSABLE, error(app(ApiEndpoints.DEPLOY_APP, "wiki", omitted)).code());
+        ErrorCode.UNPROCESSABLE, error(app(WorkloadApi.DEPLOY_APP, "wiki", omitted)).code());
     assertEquals(1, deployedApp("wiki").logins().size());
 
-    deploy(app(ApiEndpoints.DEPLOY_APP, "wiki", omitted + ", 'open': true"));
+    deploy(app(WorkloadApi.DEPLOY_APP, "wiki", omitted + ", 'open': true"));
     assertEquals(List.of(), deployedApp("wiki").logins());
   }
 
@@ -224,11 +225,11 @@ class DeployFormsTest {
 
     assertEquals(
         Optional.of(true),
-        users.ok(ROOT, app(ApiEndpoints.DEPLOY_APP, "wiki", fields).dryRun()).resetsApp());
+        users.ok(ROOT, app(WorkloadApi.DEPLOY_APP, "wiki", fields).dryRun()).resetsApp());
     assertEquals(
         Optional.empty(),
         users
-            .ok(ROOT, app(ApiEndpoints.DEPLOY_APP, "wiki", fields + ", 'replicas': 3").dryRun())
+            .ok(ROOT, app(WorkloadApi.DEPLOY_APP, "wiki", fields + ", 'replicas': 3").dryRun())
             .resetsApp());
   }
 
@@ -271,20 +272,20 @@ class DeployFormsTest {
   void everyBuiltInStackPassesDryRunWithItsRequiredValues() throws Exception {
     users.fixture().setResourceSource((_, _) -> List.of("mosquitto_clients"));
     stacks.observeHardware("pi1", false);
-    SpecRevision spec = users.ok(ROOT, ApiEndpoints.GET_SPEC.call());
+    SpecRevision spec = users.ok(ROOT, ControlApi.GET_SPEC.call());
     String yaml =
         Files.readString(Path.of("src/test/resources/plans/stack-runs/cluster.yml"))
             .replace("208/28", "208/28, addresses: {pihole1: 192.168.1.53, pihole2: 192.168.1.54}")
             .replace("1.11}", "1.11, labels: {pihole: '1'}}")
             .replace("media:", "pihole: '2', media:");
-    users.ok(ROOT, ApiEndpoints.APPLY_SPEC.call(new SpecRevision(spec.revision(), yaml)));
-    List<Catalogue.Entry> entries = users.ok(ROOT, ApiEndpoints.LIST_CATALOGUE.call()).entries();
+    users.ok(ROOT, ControlApi.APPLY_SPEC.call(new SpecRevision(spec.revision(), yaml)));
+    List<Catalogue.Entry> entries = users.ok(ROOT, WorkloadApi.LIST_CATALOGUE.call()).entries();
     assertEquals(StackCatalogue.names().size(), entries.size());
     for (Catalogue.Entry entry : entries) {
       String name = entry.name().value();
       Map<String, String> values = new TreeMap<>();
       for (Catalogue.Setting setting :
-          users.ok(ROOT, call(ApiEndpoints.GET_CATALOGUE_FORM, name)).settings()) {
+          users.ok(ROOT, call(WorkloadApi.GET_CATALOGUE_FORM, name)).settings()) {
         assertFalse(setting.question().contains("${"), setting.question());
         if (setting.required()) {
           values.put(
@@ -318,14 +319,14 @@ class DeployFormsTest {
     assertTrue(setting("core", "DASHBOARD_AUTH").stored());
     assertTrue(setting("core", "PORTAINER_PASSWORD").stored());
     assertTrue(
-        users.ok(ROOT, ApiEndpoints.LIST_CATALOGUE.call()).entries().stream()
+        users.ok(ROOT, WorkloadApi.LIST_CATALOGUE.call()).entries().stream()
             .anyMatch(it -> it.name().value().equals("core") && it.deployed()));
     ApiCall<?, ?> change =
         builtIn(
             "core", Map.of("DASHBOARD_AUTH", "me:canary2", "PORTAINER_PASSWORD", "canary-canary2"));
     for (ApiCall<?, ?> call :
         List.of(
-            call(ApiEndpoints.GET_CATALOGUE_FORM, "core"),
+            call(WorkloadApi.GET_CATALOGUE_FORM, "core"),
             change.with(ApiParameters.DRY_RUN, true),
             builtIn("core", Map.of("DASHBOARD_AUTH", "canary")))) {
       String response = UserApiFixture.text(users.send(ROOT, call));
@@ -345,16 +346,16 @@ class DeployFormsTest {
   }
 
   private static ApiCall<?, DeployStackResult> withEmail(String name) {
-    return call(ApiEndpoints.DEPLOY_FROM_CATALOGUE, name)
+    return call(WorkloadApi.DEPLOY_FROM_CATALOGUE, name)
         .withBody(new Catalogue.DeployRequest(new TreeMap<>(), Optional.of("me@example.org")));
   }
 
   @Test
   void savesEmailAddressExceptInDryRun() throws InterruptedException {
     users.ok(ROOT, withEmail("core").with(ApiParameters.DRY_RUN, true));
-    assertTrue(users.ok(ROOT, call(ApiEndpoints.GET_CATALOGUE_FORM, "core")).asksEmail());
+    assertTrue(users.ok(ROOT, call(WorkloadApi.GET_CATALOGUE_FORM, "core")).asksEmail());
     deploy(withEmail("core"));
-    assertFalse(users.ok(ROOT, call(ApiEndpoints.GET_CATALOGUE_FORM, "core")).asksEmail());
+    assertFalse(users.ok(ROOT, call(WorkloadApi.GET_CATALOGUE_FORM, "core")).asksEmail());
   }
 
   private static String base64(String text) {
@@ -375,7 +376,7 @@ class DeployFormsTest {
         new BindSource(SourceType.EXECUTABLE_FILE, Optional.of(base64("true"))));
     binds.put(BindSourcePath.of("data"), new BindSource(SourceType.NONE, Optional.empty()));
     VariableValues values = VariableValues.plain(Map.of("API_TOKEN", "t", "TAG", "v1"));
-    return call(ApiEndpoints.DEPLOY_STACK, "shop")
+    return call(WorkloadApi.DEPLOY_STACK, "shop")
         .withBody(
             new DeployStackRequest(
                 "shop.yml",
@@ -407,7 +408,7 @@ class DeployFormsTest {
   void editKeepsScaleUnlessItChangesReplicas() throws InterruptedException {
     deploy(compose("shop", PLAIN, 0));
     deploy(
-        call(ApiEndpoints.SCALE_STACK, "shop")
+        call(WorkloadApi.SCALE_STACK, "shop")
             .withBody(new ScaleStackRequest(new TreeMap<>(Map.of(new ServiceName("web"), 3)))));
     deploy(compose("shop", PLAIN.replace(":1", ":2"), 2));
     assertEquals(

@@ -21,17 +21,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.ExecEvent;
-import org.personalcontainers.core.api.ExecInput;
-import org.personalcontainers.core.api.ExecRequest;
-import org.personalcontainers.core.api.TokenList;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.TokenList;
+import org.personalcontainers.core.api.access.UserList;
+import org.personalcontainers.core.api.workload.ExecEvent;
+import org.personalcontainers.core.api.workload.ExecInput;
+import org.personalcontainers.core.api.workload.ExecRequest;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
@@ -90,7 +91,7 @@ class ExecApiTest {
     Client anna = users.add("anna", UserRole.DEPLOYER);
     // The input must not end the command: the request that ends a session can also return 404.
     ApiCall<?, ?> input =
-        ApiEndpoints.SEND_EXEC_INPUT
+        WorkloadApi.SEND_EXEC_INPUT
             .call(new ExecInput.KeepAlive())
             .with(ApiParameters.EXEC_SESSION, start(anna).id());
 
@@ -104,7 +105,7 @@ class ExecApiTest {
     TokenList.Created token = users.token(users.add("anna", UserRole.DEPLOYER));
     Session session = start(Client.of(token));
 
-    users.ok(ROOT, ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.token().id()));
+    users.ok(ROOT, AccessApi.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.token().id()));
 
     assertEquals(ErrorCode.UNAUTHENTICATED, errorCode(session.events().take()));
     agent.awaitEnd();
@@ -116,7 +117,7 @@ class ExecApiTest {
 
     users.ok(
         ROOT,
-        UserApiFixture.forUser(ApiEndpoints.SET_USER_ROLE, "anna")
+        UserApiFixture.forUser(AccessApi.SET_USER_ROLE, "anna")
             .withBody(new UserList.RoleChange(UserRole.DEPLOYER)));
 
     assertEquals(ErrorCode.FORBIDDEN, errorCode(session.events().take()));
@@ -127,7 +128,7 @@ class ExecApiTest {
     Client anna = users.add("anna", UserRole.ADMIN);
     Session session = start(anna);
     ApiCall<?, ?> keepAlive =
-        ApiEndpoints.SEND_EXEC_INPUT
+        WorkloadApi.SEND_EXEC_INPUT
             .call(new ExecInput.KeepAlive())
             .with(ApiParameters.EXEC_SESSION, session.id());
 
@@ -164,7 +165,7 @@ class ExecApiTest {
             Optional.empty(),
             Optional.empty(),
             List.of());
-    return ApiEndpoints.EXEC
+    return WorkloadApi.EXEC
         .call(
             new ExecRequest(
                 Optional.of(new ServiceName("web")), Optional.empty(), Optional.empty(), command))

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.ApprovalList;
+import org.personalcontainers.core.api.control.ApprovalList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;

@@ -6,18 +6,18 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.manager.access.Totp;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 
 class OneTimeCodesTest {
   private static final Totp KEY = new Totp("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", 0);
   private static final ApiCall<NoBody, NoBody> TURN_OFF =
-      UserApiFixture.forUser(ApiEndpoints.DISABLE_TOTP, "anna");
+      UserApiFixture.forUser(AccessApi.DISABLE_TOTP, "anna");
 
   private final UserApiFixture users = new UserApiFixture("nothing-to-do");
   private final Instant start = Instant.now();
@@ -36,7 +36,7 @@ class OneTimeCodesTest {
     anna = users.add("anna", UserRole.ADMIN);
     users.ok(
         anna,
-        UserApiFixture.forUser(ApiEndpoints.ENABLE_TOTP, "anna")
+        UserApiFixture.forUser(AccessApi.ENABLE_TOTP, "anna")
             .withBody(new UserList.TotpSetup(KEY.secret(), code(0))));
   }
 

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.DeployStackRequest;
-import org.personalcontainers.core.api.DeployStackResult;
-import org.personalcontainers.core.api.UploadPiece;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.DeployStackResult;
+import org.personalcontainers.core.api.workload.UploadPiece;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
@@ -59,7 +59,7 @@ class StackFilesTest {
       text.append("  %s: {file: %1$s}\n".formatted(name));
       files.put(LocalFilePath.of(name), GzipCodec.encode(content));
     }
-    return ApiEndpoints.DEPLOY_STACK
+    return WorkloadApi.DEPLOY_STACK
         .call(
             new DeployStackRequest(
                 "shop.yml",
@@ -174,7 +174,7 @@ class StackFilesTest {
         status,
         users.status(
             users.add("anna", UserRole.DEPLOYER),
-            ApiEndpoints.UPLOAD_BIND_SOURCE
+            WorkloadApi.UPLOAD_BIND_SOURCE
                 .call(piece)
                 .with(ApiParameters.STACK, new StackName(stack))));
   }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.TokenList;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 
@@ -26,7 +26,7 @@ class TokenLimitsTest {
     Client anna = users.add("anna", UserRole.ADMIN);
     users.ok(anna, token("shop"));
 
-    TokenList.Token token = users.ok(anna, ApiEndpoints.LIST_TOKENS.call()).tokens().getFirst();
+    TokenList.Token token = users.ok(anna, AccessApi.LIST_TOKENS.call()).tokens().getFirst();
 
     assertEquals(Optional.of("GitHub deploy"), token.name());
     assertEquals(List.of(new StackName("shop")), token.stacks());
@@ -57,7 +57,7 @@ class TokenLimitsTest {
     assertEquals(403, users.status(limited, token()));
     assertEquals(403, users.status(limited, token("shop", "wiki")));
     assertEquals(
-        403, users.status(limited, ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, unlimited)));
+        403, users.status(limited, AccessApi.REMOVE_TOKEN.with(ApiParameters.TOKEN, unlimited)));
     assertEquals(200, users.status(limited, token("shop")));
     assertEquals(
         List.of(new StackName("shop"), new StackName("blog")),

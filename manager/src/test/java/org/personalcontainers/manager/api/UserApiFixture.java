@@ -11,14 +11,14 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.TokenList;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.Enrollment;
+import org.personalcontainers.core.api.access.TokenList;
+import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
@@ -107,12 +107,12 @@ public final class UserApiFixture {
   }
 
   static ApiCall<?, Enrollment.Created> addition(String name, UserRole role) {
-    return forUser(ApiEndpoints.ADD_USER, name)
+    return forUser(AccessApi.ADD_USER, name)
         .withBody(new UserList.AddRequest(role, Enrollment.Purpose.API));
   }
 
   static ApiCall<?, Enrollment.Created> enrollment(String name, Enrollment.Purpose purpose) {
-    return forUser(ApiEndpoints.CREATE_ENROLLMENT, name).withBody(new Enrollment.Request(purpose));
+    return forUser(AccessApi.CREATE_ENROLLMENT, name).withBody(new Enrollment.Request(purpose));
   }
 
   /** Adds and enrolls a user. */
@@ -129,7 +129,7 @@ public final class UserApiFixture {
     Enrollment.Credentials credentials =
         ok(
             new Client(peer, Map.of()),
-            ApiEndpoints.REDEEM_ENROLLMENT.call(new Enrollment.RedeemRequest(code.id(), proof)));
+            AccessApi.REDEEM_ENROLLMENT.call(new Enrollment.RedeemRequest(code.id(), proof)));
     TlsIdentity enrolled =
         key.withCertificate(
             CertificatePemCodec.decode(credentials.certificate()),
@@ -141,7 +141,7 @@ public final class UserApiFixture {
   TokenList.Created token(Client client) throws InterruptedException {
     return ok(
         client,
-        ApiEndpoints.CREATE_TOKEN.call(
+        AccessApi.CREATE_TOKEN.call(
             new TokenList.CreateRequest(
                 Optional.empty(),
                 Optional.empty(),
@@ -152,7 +152,7 @@ public final class UserApiFixture {
 
   static ApiCall<?, TokenList.Created> tokenFor(
       Optional<UserRole> role, String name, String... stacks) {
-    return ApiEndpoints.CREATE_TOKEN.call(
+    return AccessApi.CREATE_TOKEN.call(
         new TokenList.CreateRequest(
             Optional.empty(),
             role,

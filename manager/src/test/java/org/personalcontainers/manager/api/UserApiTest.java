@@ -22,15 +22,16 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.CallerIdentity;
-import org.personalcontainers.core.api.Enrollment;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.TokenList;
-import org.personalcontainers.core.api.UserList;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.access.CallerIdentity;
+import org.personalcontainers.core.api.access.Enrollment;
+import org.personalcontainers.core.api.access.TokenList;
+import org.personalcontainers.core.api.access.UserList;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.access.Caller;
@@ -50,7 +51,7 @@ import org.personalcontainers.transport.identity.RemotePeer;
 /** Tests the life cycle of users, tokens and sessions. */
 class UserApiTest {
   private static final String PASSWORD = "correct horse battery";
-  private static final ApiCall<NoBody, CallerIdentity> WHOAMI = ApiEndpoints.WHOAMI.call();
+  private static final ApiCall<NoBody, CallerIdentity> WHOAMI = AccessApi.WHOAMI.call();
 
   private final UserApiFixture users = new UserApiFixture("nothing-to-do");
   private final FakeClusterAccess cluster = users.fixture().cluster();
@@ -61,7 +62,7 @@ class UserApiTest {
     Client token = Client.of(users.token(anna));
     Enrollment.Created unused = users.ok(ROOT, enrollment("anna", Enrollment.Purpose.API));
 
-    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    users.ok(ROOT, forUser(AccessApi.REMOVE_USER, "anna"));
     users.ok(ROOT, addition("anna", UserRole.ADMIN));
 
     assertEquals(401, users.status(anna, WHOAMI));
@@ -120,7 +121,7 @@ class UserApiTest {
     TokenList.Created other = users.token(users.add("berta", UserRole.VIEWER));
     TokenList.Created own = users.token(anna);
 
-    assertEquals(List.of(own.token()), users.ok(anna, ApiEndpoints.LIST_TOKENS.call()).tokens());
+    assertEquals(List.of(own.token()), users.ok(anna, AccessApi.LIST_TOKENS.call()).tokens());
     assertEquals(404, users.status(anna, removal(other)));
     assertEquals(403, users.status(anna, newToken("berta", UserRole.VIEWER, 1)));
     assertEquals(403, users.status(anna, passwordChange("berta", Optional.empty())));
@@ -149,7 +150,7 @@ class UserApiTest {
             .collect(Collectors.joining());
     assertFalse(stored.contains(PASSWORD) || stored.contains(created.secret().substring(6)));
 
-    users.ok(first, ApiEndpoints.LOGOUT.call());
+    users.ok(first, AccessApi.LOGOUT.call());
     assertEquals(401, users.status(first, WHOAMI));
     assertEquals(403, users.status(second, passwordChange("anna", Optional.of("wrong"))));
     Client third = Client.of(users.ok(ANONYMOUS, login("anna", PASSWORD)));
@@ -176,15 +177,16 @@ class UserApiTest {
   @Test
   void longPollOfRemovedUserReturnsNoData() throws Exception {
     Client anna = users.add("anna", UserRole.VIEWER);
-    String hash = users.ok(anna, ApiEndpoints.GET_STATUS.call()).hash();
-    var poll = ApiEndpoints.GET_STATUS.with(ApiParameters.HASH, hash).with(ApiParameters.WAIT, 25L);
+    String hash = users.ok(anna, MonitoringApi.GET_STATUS.call()).hash();
+    var poll =
+        MonitoringApi.GET_STATUS.with(ApiParameters.HASH, hash).with(ApiParameters.WAIT, 25L);
     FutureTask<Integer> status = new FutureTask<>(() -> users.status(anna, poll));
     Thread.startVirtualThread(status);
     while (cluster.waits() == 0 && !status.isDone()) {
       Thread.onSpinWait();
     }
 
-    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    users.ok(ROOT, forUser(AccessApi.REMOVE_USER, "anna"));
     cluster.observe(new NodeName("pi3"), new Observation.Unreachable("no route", Duration.ZERO));
 
     assertEquals(401, status.get(30, TimeUnit.SECONDS));
@@ -194,8 +196,8 @@ class UserApiTest {
   @Timeout(30)
   void eventStreamOfRemovedUserEndsWithoutData() throws Exception {
     ServerResponse stream =
-        users.send(users.add("anna", UserRole.VIEWER), ApiEndpoints.STREAM_EVENTS.call());
-    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
+        users.send(users.add("anna", UserRole.VIEWER), MonitoringApi.STREAM_EVENTS.call());
+    users.ok(ROOT, forUser(AccessApi.REMOVE_USER, "anna"));
 
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     stream.streamBody().orElseThrow().writeTo(out);
@@ -214,7 +216,7 @@ class UserApiTest {
     assertEquals(401, users.status(new Client(ANONYMOUS.peer(), asRoot), WHOAMI));
     assertEquals("anna", users.ok(new Client(viewer.peer(), asRoot), WHOAMI).name());
     assertEquals(users.ok(viewer, WHOAMI), users.ok(follower, WHOAMI));
-    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    users.ok(ROOT, forUser(AccessApi.REMOVE_USER, "anna"));
     assertEquals(401, users.status(follower, WHOAMI));
   }
 
@@ -222,7 +224,7 @@ class UserApiTest {
   void onlyManagerCompletesEnrollment() throws InterruptedException {
     String id = EnrollmentCode.parse(users.ok(ROOT, addition("anna", UserRole.ADMIN)).code()).id();
     var completion = new Enrollment.Completion(id, "ab".repeat(32));
-    assertEquals(403, users.status(ROOT, ApiEndpoints.COMPLETE_ENROLLMENT.call(completion)));
+    assertEquals(403, users.status(ROOT, AccessApi.COMPLETE_ENROLLMENT.call(completion)));
   }
 
   @Test
@@ -245,7 +247,7 @@ class UserApiTest {
       assertTrue(authenticator.isTrusted(client.request(WHOAMI)), client.toString());
     }
 
-    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    users.ok(ROOT, forUser(AccessApi.REMOVE_USER, "anna"));
 
     for (Client client : clients) {
       assertFalse(authenticator.canReadMetrics(client.request(WHOAMI)), client.toString());
@@ -264,7 +266,7 @@ class UserApiTest {
     List<String> nodeKeys = RevocationList.of(cluster.documents()).keys();
     users.add("anna", UserRole.VIEWER);
     users.enroll(users.ok(ROOT, enrollment("anna", Enrollment.Purpose.METRICS)));
-    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    users.ok(ROOT, forUser(AccessApi.REMOVE_USER, "anna"));
     assertEquals(nodeKeys, RevocationList.of(cluster.documents()).keys());
   }
 
@@ -289,8 +291,8 @@ class UserApiTest {
 
     assertEquals(200, users.status(users.add("anna", UserRole.VIEWER), WHOAMI));
     assertEquals(
-        Optional.empty(), users.ok(ROOT, ApiEndpoints.LIST_USERS.call()).users().getLast().role());
-    users.ok(ROOT, forUser(ApiEndpoints.REMOVE_USER, "broken"));
+        Optional.empty(), users.ok(ROOT, AccessApi.LIST_USERS.call()).users().getLast().role());
+    users.ok(ROOT, forUser(AccessApi.REMOVE_USER, "broken"));
     assertFalse(cluster.documents().containsKey(name));
   }
 
@@ -303,7 +305,7 @@ class UserApiTest {
             "USER_ADDED root local",
             "USER_ENROLLED anna 192.0.2.7",
             "TOKEN_CREATED anna 192.0.2.7"),
-        users.ok(ROOT, ApiEndpoints.LIST_EVENTS.call()).all().stream()
+        users.ok(ROOT, MonitoringApi.LIST_EVENTS.call()).all().stream()
             .map(
                 event ->
                     event.type()
@@ -313,8 +315,7 @@ class UserApiTest {
   }
 
   private void setRole(String name, UserRole role) throws InterruptedException {
-    users.ok(
-        ROOT, forUser(ApiEndpoints.SET_USER_ROLE, name).withBody(new UserList.RoleChange(role)));
+    users.ok(ROOT, forUser(AccessApi.SET_USER_ROLE, name).withBody(new UserList.RoleChange(role)));
   }
 
   private static Map<String, String> forwarded(Caller caller) {
@@ -322,7 +323,7 @@ class UserApiTest {
   }
 
   private static ApiCall<?, TokenList.Created> newToken(String user, UserRole role, int days) {
-    return ApiEndpoints.CREATE_TOKEN.call(
+    return AccessApi.CREATE_TOKEN.call(
         new TokenList.CreateRequest(
             Optional.of(new UserName(user)),
             Optional.of(role),
@@ -332,16 +333,16 @@ class UserApiTest {
   }
 
   private static ApiCall<?, ?> removal(TokenList.Created token) {
-    return ApiEndpoints.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.token().id());
+    return AccessApi.REMOVE_TOKEN.with(ApiParameters.TOKEN, token.token().id());
   }
 
   private static ApiCall<?, ?> passwordChange(String user, Optional<String> current) {
-    return forUser(ApiEndpoints.SET_PASSWORD, user)
+    return forUser(AccessApi.SET_PASSWORD, user)
         .withBody(new UserList.PasswordChange(PASSWORD, current));
   }
 
   private static ApiCall<?, TokenList.Created> login(String user, String password) {
-    return ApiEndpoints.LOGIN.call(
+    return AccessApi.LOGIN.call(
         new TokenList.LoginRequest(new UserName(user), password, Optional.empty()));
   }
 }

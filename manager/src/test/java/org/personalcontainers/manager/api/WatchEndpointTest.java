@@ -21,10 +21,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.personalcontainers.core.api.ApiEndpoints;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.ClusterUpdate;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.access.AccessApi;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterUpdate;
+import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
@@ -79,7 +80,7 @@ class WatchEndpointTest {
   }
 
   private ServerResponse request(UserApiFixture.Client client) throws InterruptedException {
-    ServerRequest request = client.request(ApiEndpoints.WATCH.call());
+    ServerRequest request = client.request(MonitoringApi.WATCH.call());
     return router.handle(request, users.api().authenticate(request));
   }
 
@@ -191,7 +192,7 @@ class WatchEndpointTest {
   void endsWhenUserIsRemoved() throws InterruptedException {
     open(users.add("anna", UserRole.VIEWER));
 
-    users.ok(UserApiFixture.ROOT, UserApiFixture.forUser(ApiEndpoints.REMOVE_USER, "anna"));
+    users.ok(UserApiFixture.ROOT, UserApiFixture.forUser(AccessApi.REMOVE_USER, "anna"));
 
     assertTrue(threads.getFirst().join(Duration.ofSeconds(20)));
   }

@@ -2,8 +2,8 @@ package org.personalcontainers.transport.agent;
 
 import java.util.Collections;
 import java.util.List;
-import org.personalcontainers.core.api.FileTransfers;
-import org.personalcontainers.core.api.ImportMessages;
+import org.personalcontainers.core.api.workload.FileTransfers;
+import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.spec.StackName;
 

@@ -2,7 +2,7 @@ package org.personalcontainers.transport.join;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.BootstrapMessages.MissingNode;
+import org.personalcontainers.core.api.cluster.BootstrapMessages.MissingNode;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinKey;
 

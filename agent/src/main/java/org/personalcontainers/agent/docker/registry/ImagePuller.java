@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.usage.UsageEndpoint;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;

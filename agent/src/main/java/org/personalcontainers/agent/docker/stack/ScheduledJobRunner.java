@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.TaskListReader;
-import org.personalcontainers.core.api.JobList;
-import org.personalcontainers.core.api.JobList.Run;
-import org.personalcontainers.core.api.JobList.State;
-import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.workload.JobList;
+import org.personalcontainers.core.api.workload.JobList.Run;
+import org.personalcontainers.core.api.workload.JobList.State;
+import org.personalcontainers.core.api.workload.StackTasks;
 
 /**
  * Starts a run by giving the service one replica and a label with the run's time, so that a

@@ -20,7 +20,7 @@ import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
 import org.personalcontainers.agent.docker.swarm.UnderlayInterface;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;

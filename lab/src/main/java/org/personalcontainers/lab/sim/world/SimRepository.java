@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.personalcontainers.core.api.BackupList;
+import org.personalcontainers.core.api.storage.BackupList;
 import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.json.BackupResults;

@@ -3,7 +3,7 @@ package org.personalcontainers.manager.cluster.join;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.JoinKeyId;

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.JoinKeyId;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.NodeList;
+import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.AgentAddress;
 import org.personalcontainers.core.spec.NodeName;

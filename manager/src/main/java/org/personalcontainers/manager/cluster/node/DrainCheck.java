@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;

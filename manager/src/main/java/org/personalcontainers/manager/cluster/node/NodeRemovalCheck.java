@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;

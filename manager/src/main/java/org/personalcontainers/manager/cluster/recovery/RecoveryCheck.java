@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import org.personalcontainers.core.api.RecoveryDiagnosis;
+import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.StateVersion;
 import org.personalcontainers.core.spec.NodeName;

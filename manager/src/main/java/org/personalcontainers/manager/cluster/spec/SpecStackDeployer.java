@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.SpecStackSettings;

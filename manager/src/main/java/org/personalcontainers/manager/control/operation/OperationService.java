@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.Operation;

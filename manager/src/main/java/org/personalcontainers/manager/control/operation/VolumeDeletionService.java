@@ -3,7 +3,7 @@ package org.personalcontainers.manager.control.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.VolumeDeletion;
+import org.personalcontainers.core.api.storage.VolumeDeletion;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;

@@ -3,7 +3,7 @@ package org.personalcontainers.manager.control.preview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.PlanResponse;
+import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;

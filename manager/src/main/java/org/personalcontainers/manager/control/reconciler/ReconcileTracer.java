@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.api.TimingTrace;
+import org.personalcontainers.core.api.control.TimingTrace;
 import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.spec.NodeName;

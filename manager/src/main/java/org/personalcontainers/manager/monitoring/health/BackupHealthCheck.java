@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.personalcontainers.core.api.BackupStatus;
+import org.personalcontainers.core.api.storage.BackupStatus;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StackCatalogue;

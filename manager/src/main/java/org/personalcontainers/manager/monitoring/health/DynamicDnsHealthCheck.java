@@ -1,6 +1,6 @@
 package org.personalcontainers.manager.monitoring.health;
 
-import org.personalcontainers.core.api.DynamicDnsStatus;
+import org.personalcontainers.core.api.cluster.DynamicDnsStatus;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.status.DnsRecordState;

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.api.VolumeStatusList.HealProgress;
+import org.personalcontainers.core.api.storage.VolumeStatusList.HealProgress;
 import org.personalcontainers.core.spec.VolumeName;
 
 /** Estimates the speed of heals from recent numbers of pending files. Thread-safe. */

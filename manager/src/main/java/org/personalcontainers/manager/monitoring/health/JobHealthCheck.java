@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.monitoring.health;
 
 import java.time.Duration;
-import org.personalcontainers.core.api.JobList;
+import org.personalcontainers.core.api.workload.JobList;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.monitoring.health;
 
 import java.util.Optional;
-import org.personalcontainers.core.api.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.ManagerHealth;

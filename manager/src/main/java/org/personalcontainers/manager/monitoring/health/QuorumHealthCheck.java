@@ -2,9 +2,9 @@ package org.personalcontainers.manager.monitoring.health;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.api.VolumeList.MountState;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.storage.VolumeList;
+import org.personalcontainers.core.api.storage.VolumeList.MountState;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.ManagerHealth;

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.monitoring.health;
 
 import java.util.Locale;
-import org.personalcontainers.core.api.SourceList;
+import org.personalcontainers.core.api.workload.SourceList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.manager.workload.stack.SourceRecord;

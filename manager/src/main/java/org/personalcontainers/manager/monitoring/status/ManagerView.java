@@ -2,8 +2,8 @@ package org.personalcontainers.manager.monitoring.status;
 
 import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.core.api.ClusterStatus;
-import org.personalcontainers.core.api.ClusterStatus.ManagerState;
+import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.api.monitoring.ClusterStatus.ManagerState;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.store.FollowerProgress;

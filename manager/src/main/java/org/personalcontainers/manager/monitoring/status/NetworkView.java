@@ -2,7 +2,7 @@ package org.personalcontainers.manager.monitoring.status;
 
 import java.util.Optional;
 import java.util.TreeMap;
-import org.personalcontainers.core.api.NetworkList;
+import org.personalcontainers.core.api.cluster.NetworkList;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;

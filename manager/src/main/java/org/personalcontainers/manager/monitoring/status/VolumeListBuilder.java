@@ -2,9 +2,9 @@ package org.personalcontainers.manager.monitoring.status;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.VolumeList;
-import org.personalcontainers.core.api.VolumeList.BrickState;
-import org.personalcontainers.core.api.VolumeList.MountState;
+import org.personalcontainers.core.api.storage.VolumeList;
+import org.personalcontainers.core.api.storage.VolumeList.BrickState;
+import org.personalcontainers.core.api.storage.VolumeList.MountState;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.FileListing;
+import org.personalcontainers.core.api.workload.FileListing;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.operation.BackupId;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.BackupStatus;
+import org.personalcontainers.core.api.storage.BackupStatus;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.DesiredStack;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.personalcontainers.core.api.OperationList;
+import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.operation.DataLocation;

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.api.CopyDifference;
+import org.personalcontainers.core.api.storage.CopyDifference;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask.VerifyCopies;

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.EventList;
 import org.personalcontainers.core.api.EventType;
+import org.personalcontainers.core.api.monitoring.EventList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.NodeName;
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.personalcontainers.core.api.ClusterEvent;
-import org.personalcontainers.core.api.EventList;
+import org.personalcontainers.core.api.monitoring.EventList;
 import org.personalcontainers.core.json.JsonCodec;
 
 /**

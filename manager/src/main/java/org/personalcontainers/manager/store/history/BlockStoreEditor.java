@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;

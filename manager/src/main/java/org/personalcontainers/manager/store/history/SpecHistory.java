@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.RevisionList;
+import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;

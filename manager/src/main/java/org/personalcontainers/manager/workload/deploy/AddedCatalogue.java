@@ -2,9 +2,9 @@ package org.personalcontainers.manager.workload.deploy;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.Catalogue;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.workload.Catalogue;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.health.EventSubject;

@@ -3,7 +3,7 @@ package org.personalcontainers.manager.workload.deploy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.api.DeployStackRequest;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ComposeFile;

@@ -2,8 +2,8 @@ package org.personalcontainers.manager.workload.deploy;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.api.ApplySpecResult.Outcome;
-import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.control.ApplySpecResult.Outcome;
+import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;

@@ -2,7 +2,7 @@ package org.personalcontainers.manager.workload.files;
 
 import java.util.Optional;
 import org.personalcontainers.core.api.ByteSizes;
-import org.personalcontainers.core.api.FileTransfers;
+import org.personalcontainers.core.api.workload.FileTransfers;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;

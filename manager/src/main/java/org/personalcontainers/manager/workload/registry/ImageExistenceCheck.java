@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.api.PushedImage;
+import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryRequest;

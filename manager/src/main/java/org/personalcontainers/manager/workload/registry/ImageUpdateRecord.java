@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.StackList;
+import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.json.DecodeException;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.api.RegistryList;
+import org.personalcontainers.core.api.workload.RegistryList;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.api.EventType;
-import org.personalcontainers.core.api.RegistryList;
+import org.personalcontainers.core.api.workload.RegistryList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.SourceList;
+import org.personalcontainers.core.api.workload.SourceList;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.GitUrl;
 import org.personalcontainers.manager.workload.stack.SourceRecord;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.BackupStatus.NotCovered;
+import org.personalcontainers.core.api.storage.BackupStatus.NotCovered;
 import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ServiceMount;

@@ -2,8 +2,8 @@ package org.personalcontainers.manager.workload.stack;
 
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.NodeTasks;
-import org.personalcontainers.core.api.StackTasks;
+import org.personalcontainers.core.api.cluster.NodeTasks;
+import org.personalcontainers.core.api.workload.StackTasks;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;

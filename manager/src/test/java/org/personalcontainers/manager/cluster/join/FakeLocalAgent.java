@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.personalcontainers.core.api.BootstrapMessages;
+import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.node.Observation;

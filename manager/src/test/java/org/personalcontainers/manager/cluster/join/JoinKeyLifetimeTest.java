@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.manager.control.reconciler.CommitResult;
 import org.personalcontainers.transport.join.JoinDecision;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.JoinKeyList;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.spec.JoinKeyId;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentWrite;

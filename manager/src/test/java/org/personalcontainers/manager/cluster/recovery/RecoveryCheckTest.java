@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.RecoveryDiagnosis;
+import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StateVersion;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.SpecRevision;
+import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.personalcontainers.core.api.VolumeStatusList;
+import org.personalcontainers.core.api.storage.VolumeStatusList;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.spec.VolumeName;

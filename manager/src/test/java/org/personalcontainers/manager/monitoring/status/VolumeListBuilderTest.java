@@ -1,15 +1,15 @@
 package org.personalcontainers.manager.monitoring.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.personalcontainers.core.api.VolumeList.MountState.MOUNTED;
+import static org.personalcontainers.core.api.storage.VolumeList.MountState.MOUNTED;
 
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.personalcontainers.core.api.NodeDetails;
-import org.personalcontainers.core.api.VolumeList;
+import org.personalcontainers.core.api.cluster.NodeDetails;
+import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;

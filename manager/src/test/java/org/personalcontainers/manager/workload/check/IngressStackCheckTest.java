@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.api.DeployStackResult;
+import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.manager.api.StackApiFixture;
 import org.personalcontainers.transport.http.ServerResponse;

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.DeployStackRequest;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
@@ -72,7 +72,7 @@ class ImageExistenceCheckTest {
   void refusesMissingTagInThePlanAndInTheChange() throws InterruptedException {
     DesiredStack.Running before = stacks.desired("shop");
     var call =
-        ApiEndpoints.DEPLOY_STACK
+        WorkloadApi.DEPLOY_STACK
             .call(new DeployStackRequest("shop.yml", file("1.O"), new TreeMap<>(), new TreeMap<>()))
             .with(ApiParameters.STACK, new StackName("shop"));
     for (var request : List.of(call.dryRun(), call)) {

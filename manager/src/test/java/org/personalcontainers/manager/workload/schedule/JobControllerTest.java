@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.JobList;
+import org.personalcontainers.core.api.workload.JobList;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.CronSchedule;
 import org.personalcontainers.core.spec.Schedule;

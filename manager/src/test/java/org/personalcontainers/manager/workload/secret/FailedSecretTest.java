@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.SetSecretResult;
+import org.personalcontainers.core.api.workload.SetSecretResult;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.api.StackApiFixture;
 

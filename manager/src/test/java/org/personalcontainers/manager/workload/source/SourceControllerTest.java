@@ -17,10 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ApiCall;
-import org.personalcontainers.core.api.ApiEndpoints;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.api.SourceList;
-import org.personalcontainers.core.api.SourceList.State;
+import org.personalcontainers.core.api.workload.SourceList;
+import org.personalcontainers.core.api.workload.SourceList.State;
+import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
@@ -70,7 +70,7 @@ class SourceControllerTest {
         new SourceList.Settings(
             new GitUrl(URL), Optional.empty(), Optional.empty(), admin, List.of(allowed));
     call(
-        ApiEndpoints.SET_SOURCE.call(
+        WorkloadApi.SET_SOURCE.call(
             new SourceList.SetRequest(settings, Optional.empty(), Optional.empty())));
   }
 
@@ -202,7 +202,7 @@ class SourceControllerTest {
     push("a/compose.yml", APP + "    user: '1'");
     assertProblem("a", State.CONFLICT, "not from this source");
 
-    call(ApiEndpoints.ATTACH_STACK.with(ApiParameters.STACK, new StackName("a")));
+    call(WorkloadApi.ATTACH_STACK.with(ApiParameters.STACK, new StackName("a")));
     poll();
     shell("rm -r a");
     push();
@@ -210,7 +210,7 @@ class SourceControllerTest {
     assertEquals(409, stacks.submit("a", APP, Map.of()).status());
     assertRevisions(2, "a");
 
-    call(ApiEndpoints.DETACH_STACK.with(ApiParameters.STACK, new StackName("a")));
+    call(WorkloadApi.DETACH_STACK.with(ApiParameters.STACK, new StackName("a")));
     assertEquals(200, stacks.submit("a", APP + "    cap_add: [SYS_ADMIN]", Map.of()).status());
   }
 
@@ -224,7 +224,7 @@ class SourceControllerTest {
     assertTrue(source().status().problem().orElseThrow().message().contains("rewritten"));
     assertRevisions(1, "a");
 
-    call(ApiEndpoints.SYNC_SOURCE.call(new SourceList.SyncRequest(true)));
+    call(WorkloadApi.SYNC_SOURCE.call(new SourceList.SyncRequest(true)));
     poll();
     assertRevisions(2, "a");
   }

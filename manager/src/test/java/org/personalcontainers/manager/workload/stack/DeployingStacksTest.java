@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.api.StackList.State;
+import org.personalcontainers.core.api.workload.StackList.State;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;

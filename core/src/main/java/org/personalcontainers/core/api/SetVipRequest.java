@@ -1,7 +1,0 @@
-package org.personalcontainers.core.api;
-
-import java.util.Optional;
-import org.personalcontainers.core.spec.IpAddress;
-
-/** The new floating address; empty to remove it. */
-public record SetVipRequest(Optional<IpAddress> address) {}

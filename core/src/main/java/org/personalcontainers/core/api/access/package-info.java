@@ -1,0 +1,2 @@
+/** The endpoints and messages for users, tokens and sessions. */
+package org.personalcontainers.core.api.access;

@@ -1,0 +1,14 @@
+package org.personalcontainers.core.api.cluster;
+
+import java.util.SortedMap;
+import java.util.SortedSet;
+import org.personalcontainers.core.spec.LabelName;
+import org.personalcontainers.core.spec.SortedCopies;
+
+/** Labels to set on a node and labels to remove from it. */
+public record NodeLabelChange(SortedMap<LabelName, String> set, SortedSet<LabelName> remove) {
+  public NodeLabelChange {
+    set = SortedCopies.copy(set);
+    remove = SortedCopies.copy(remove);
+  }
+}

@@ -1,0 +1,2 @@
+/** The list of all endpoints. */
+package org.personalcontainers.core.api.index;

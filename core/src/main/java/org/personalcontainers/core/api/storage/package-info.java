@@ -1,0 +1,2 @@
+/** The endpoints and messages for volumes, shares and backups. */
+package org.personalcontainers.core.api.storage;
