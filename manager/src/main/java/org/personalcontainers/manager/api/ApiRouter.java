@@ -65,7 +65,7 @@ public final class ApiRouter {
           return handle(route, request, caller);
         }
       }
-      caller.require(UserRole.GUEST, "this request");
+      caller.require(UserRole.VIEWER, "this request");
       return noRoute(request, candidates);
     } catch (ApiException e) {
       return e.toResponse();

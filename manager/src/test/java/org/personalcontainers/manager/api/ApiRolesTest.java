@@ -244,7 +244,7 @@ class ApiRolesTest {
         ServerResponse response = users.api().handle(request(client, endpoint));
         String context = endpoint + ": " + UserApiFixture.text(response);
         if (required.equals("socket")) {
-          assertEquals(404, response.status(), context);
+          assertEquals(role == UserRole.GUEST ? 403 : 404, response.status(), context);
         } else if (LEVELS.indexOf(required) > LEVELS.indexOf(role.label())) {
           assertEquals(403, response.status(), context);
           assertTrue(context.contains("requires the " + required + " role"), context);
