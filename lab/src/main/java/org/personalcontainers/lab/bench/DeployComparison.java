@@ -88,8 +88,7 @@ final class DeployComparison {
   private void deployWithDocker() {
     run(DOCKER_DEPLOY + FILE + " bare");
     Await.until(
-        TIMEOUT,
-        "the Docker stack to be running",
+        TIMEOUT, Duration.ofMillis(50), "the Docker stack to be running",
         () ->
             node.shell("docker service ls --filter name=bare_web --format '{{.Replicas}}'")
                 .equals("3/3"));

@@ -112,7 +112,9 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
   /** Returns false if the process was killed at the limit. */
   private boolean await(Process process, Duration limit) {
     try {
-      boolean ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+      long start = System.nanoTime();
+boolean ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+SlowStepLog.ended(start, this::commandLine);
       if (!ended) {
         kill(process);
       }

@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.real;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +23,22 @@ record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet,
       [ "$(docker -H "unix://$1" wait "$2")" = 129 ] && shift 2 && exec "$@"
       """;
 
-  static Path hostPath(long pid, String path) {
+  /** Every command needs the PID, and asking Docker for it takes longer than most commands. */
+private static final Map<NodeContainer, ProcessHandle> INIT_PROCESSES = new ConcurrentHashMap<>();
+
+static Path hostPath(long pid, String path) {
     return Path.of("/proc", Long.toString(pid), "root").resolve(path.substring(1));
   }
 
-  @Override
-  public Optional<Long> pid() {
-    CommandResult output =
+  @Override public Optional<Long> pid() {
+ProcessHandle known = INIT_PROCESSES.get(this);
+if (known != null && known.isAlive()) { return Optional.of(known.pid()); }
+Optional<Long> pid = inspectPid();
+pid.flatMap(ProcessHandle::of).ifPresent(process -> INIT_PROCESSES.put(this, process));
+return pid;
+}
+
+private Optional<Long> inspectPid() { CommandResult output =
         engine().docker("inspect", "--type", "container", "-f", "{{.State.Pid}}", name()).run();
     if (!output.ok() && !output.err().contains("No such")) {
       throw new LabException(

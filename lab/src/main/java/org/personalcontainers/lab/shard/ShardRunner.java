@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.shard;
 
+import org.personalcontainers.lab.real.SlowStepLog;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
@@ -70,7 +71,8 @@ final class ShardRunner implements AutoCloseable {
   private List<String> command(Entry entry) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
+    command.add("-D" + SlowStepLog.PROPERTY + "=true");
+command.addAll(
         List.of("-ea", "-XX:+UseSerialGC", "-Xmx1g", "--enable-native-access=ALL-UNNAMED", "-cp"));
     if (entry.isClass()) {
       Path target = Checkout.file("lab/target");
