@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Gatherers;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
@@ -18,14 +19,8 @@ import org.personalcontainers.core.status.Fact;
 /**
  * Reads services, networks and tasks from the local Docker daemon, which must be a swarm manager.
  * The requests contain no client input.
- *
- * @param largeResponseLock held while reading a large response, because the agent's heap has room
- *     for only one
- * @param timeout the timeout for one snapshot
  */
-record DockerRoutingSource(
-    Path socket, MonotonicClock clock, Lock largeResponseLock, Duration timeout)
-    implements RoutingSource {
+final class DockerRoutingSource implements RoutingSource {
   private static final String SERVICES =
       DockerApiClient.filtered("/services", "label", List.of(RoutingSnapshot.ENABLE_LABEL));
   private static final String NETWORKS =
@@ -34,6 +29,28 @@ record DockerRoutingSource(
   /** The tasks of this many services fit into one response. */
   private static final int BATCH_SIZE = 50;
 
+  private final Path socket;
+  private final MonotonicClock clock;
+  private final Lock largeResponseLock;
+  private final Duration timeout;
+
+  /** Guarded by the lock for large responses. */
+  private Optional<RoutingSnapshot> previous = Optional.empty();
+
+  /**
+   * Creates a source.
+   *
+   * @param largeResponseLock held while reading a large response, because the agent's heap has room
+   *     for only one
+   * @param timeout the timeout for one snapshot
+   */
+  DockerRoutingSource(Path socket, MonotonicClock clock, Lock largeResponseLock, Duration timeout) {
+    this.socket = socket;
+    this.clock = clock;
+    this.largeResponseLock = largeResponseLock;
+    this.timeout = timeout;
+  }
+
   private static String urlEncode(String filters) {
     return URLEncoder.encode(filters, StandardCharsets.UTF_8);
   }
@@ -41,10 +58,21 @@ record DockerRoutingSource(
   @Override
   public Fact<RoutingSnapshot> fetch() {
     return DockerQuerySession.run(
-        socket,
-        clock,
-        timeout,
-        session -> session.withLock(largeResponseLock, DockerRoutingSource::readSnapshot));
+        socket, clock, timeout, session -> session.withLock(largeResponseLock, this::refresh));
+  }
+
+  /** The networks are the longest list, and Traefik uses only those of the services and tasks. */
+  private RoutingSnapshot refresh(DockerQuerySession session) throws IOException {
+    if (previous.isPresent()) {
+      List<ObjectNode> services = session.list(SERVICES, ResponseFilter::service);
+      List<ObjectNode> tasks = readTasks(session, RoutingSnapshot.exposed(services));
+      if (previous.get().hasSameRoutes(new RoutingSnapshot(services, List.of(), tasks))) {
+        return previous.get();
+      }
+    }
+    RoutingSnapshot snapshot = readSnapshot(session);
+    previous = Optional.of(snapshot).filter(RoutingSnapshot::hasNetworksOfTasks);
+    return snapshot;
   }
 
   /**

@@ -48,6 +48,12 @@ public final class DockerSocketProxy implements RequestHandler {
           .put("MinAPIVersion", "1.24")
           .put("Os", "linux");
 
+  /** After this time without a change, every running Traefik has the current routes. */
+  private static final Duration QUIET_PERIOD = Duration.ofSeconds(20);
+
+  private static final Duration QUIET_POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final int MAX_QUIET_POLLS = 5;
+
   private final RoutingSnapshotCache snapshots;
   private final TraefikPollTracker passes;
   private final TraefikLabelRewriter labels;
@@ -133,7 +139,11 @@ public final class DockerSocketProxy implements RequestHandler {
 
   private ServerResponse route(String path, ServerRequest request) throws InterruptedException {
     return switch (path) {
-      case "/_ping" -> ServerResponse.text(200, "OK");
+      case "/_ping" -> {
+        // Only a Traefik that has just started sends this, and it has no routes yet.
+        snapshots.markChanged();
+        yield ServerResponse.text(200, "OK");
+      }
       case "/version" -> json(VERSION);
       case "/services" -> services(request);
       case "/networks" -> networks(filters(request, "driver", "scope"));
@@ -149,11 +159,26 @@ public final class DockerSocketProxy implements RequestHandler {
   /** Handles the first request of a provider pass. Traefik lists services without filters. */
   private ServerResponse services(ServerRequest request) throws InterruptedException {
     checkNoFilters(request);
-    Fact<RoutingSnapshot> snapshot = snapshots.forNewPass();
+    Fact<RoutingSnapshot> snapshot = passes.isPolling() ? awaitChange() : snapshots.forNewPass();
     return passes.tryStart()
         ? list(
             snapshot, it -> it.services().stream().map(labels::rewrite).toList(), service -> true)
         : ServerResponse.error(ErrorCode.UNAVAILABLE, "the agent on this node is shutting down");
+  }
+
+  /**
+   * Delays a pass that would tell Traefik nothing new. With a request for each service in every
+   * second, such passes would be most of the work of an idle agent.
+   */
+  private Fact<RoutingSnapshot> awaitChange() throws InterruptedException {
+    Fact<RoutingSnapshot> snapshot = snapshots.forNewPass();
+    for (int i = 0;
+        i < MAX_QUIET_POLLS && snapshots.unchangedFor().compareTo(QUIET_PERIOD) > 0;
+        i++) {
+      Thread.sleep(QUIET_POLL_INTERVAL);
+      snapshot = snapshots.forNewPass();
+    }
+    return snapshot;
   }
 
   private static void checkNoFilters(ServerRequest request) {
@@ -217,6 +242,7 @@ public final class DockerSocketProxy implements RequestHandler {
     /** Two requests of the same pass are less than this far apart. */
     private static final Duration MAX_REQUEST_GAP = Duration.ofMillis(500);
 
+    private static final Duration MAX_PASS_GAP = Duration.ofMillis(1500);
     static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -256,15 +282,18 @@ public final class DockerSocketProxy implements RequestHandler {
     void drain() throws InterruptedException {
       draining = true;
       long maxPolls = drainTimeout.dividedBy(POLL_INTERVAL);
-      for (long polls = 0; polls < maxPolls && isInProgress(); polls++) {
+      for (long polls = 0; polls < maxPolls && hadRequestWithin(MAX_REQUEST_GAP); polls++) {
         Thread.sleep(POLL_INTERVAL);
       }
     }
 
-    private boolean isInProgress() {
-      return lastRequest
-          .filter(time -> clock.now().minus(time).compareTo(MAX_REQUEST_GAP) < 0)
-          .isPresent();
+    /** Returns whether a Traefik has just completed a pass. */
+    boolean isPolling() {
+      return hadRequestWithin(MAX_PASS_GAP);
+    }
+
+    private boolean hadRequestWithin(Duration period) {
+      return lastRequest.filter(time -> clock.now().minus(time).compareTo(period) < 0).isPresent();
     }
   }
 }

@@ -27,6 +27,21 @@ record RoutingSnapshot(
     tasks = tasksOf(services, tasks);
   }
 
+  /** Ignores the order, which Docker does not keep. */
+  boolean hasSameRoutes(RoutingSnapshot other) {
+    return Set.copyOf(services).equals(Set.copyOf(other.services))
+        && Set.copyOf(tasks).equals(Set.copyOf(other.tasks));
+  }
+
+  /** Returns false if Docker has omitted a network, or if it was created between two requests. */
+  boolean hasNetworksOfTasks() {
+    Set<String> ids =
+        networks.stream().map(network -> text(network, "Id")).collect(Collectors.toSet());
+    return tasks.stream()
+        .flatMap(task -> task.findValues("Network").stream())
+        .allMatch(network -> ids.contains(text(network, "ID")));
+  }
+
   boolean hasStartingTask() {
     return tasks.stream()
         .anyMatch(

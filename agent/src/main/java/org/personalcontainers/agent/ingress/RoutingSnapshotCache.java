@@ -19,6 +19,8 @@ final class RoutingSnapshotCache {
   private final ExpiringValue<Fact<RoutingSnapshot>> latest;
   private volatile Optional<Timestamped> lastKnown = Optional.empty();
 
+  private volatile Duration changedAt = Duration.ZERO;
+
   private record Timestamped(RoutingSnapshot snapshot, Duration takenAt) {}
 
   RoutingSnapshotCache(RoutingSource source, MonotonicClock clock) {
@@ -52,8 +54,28 @@ final class RoutingSnapshotCache {
     return current.isPresent() ? current.get() : forNewPass();
   }
 
+  /** Returns how long ago a snapshot failed, was incomplete or differed from the one before. */
+  Duration unchangedFor() {
+    return clock.now().minus(changedAt);
+  }
+
+  void markChanged() {
+    changedAt = clock.now();
+  }
+
   private Fact<RoutingSnapshot> load() {
     Fact<RoutingSnapshot> result = source.fetch();
+    boolean isStable =
+        result
+            .ifKnown()
+            .filter(snapshot -> !snapshot.hasStartingTask() && snapshot.hasNetworksOfTasks())
+            .flatMap(
+                snapshot -> lastKnown.map(Timestamped::snapshot).filter(snapshot::hasSameRoutes))
+            .isPresent();
+    if (!isStable) {
+      markChanged();
+    }
+
     result
         .ifKnown()
         .ifPresent(snapshot -> lastKnown = Optional.of(new Timestamped(snapshot, clock.now())));

@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -225,7 +228,41 @@ class DockerSocketProxyTest {
     assertEquals(one, docker.requests());
     advance(Duration.ofMillis(10));
     assertResponse("services", get("/services"));
-    assertEquals(6, docker.requests().size());
+    assertEquals(
+        List.of("GET /services", "GET /tasks"), docker.requests().stream().skip(3).toList());
+  }
+
+  @Test
+  void delaysPassOfQuietSwarmUntilATaskChanges() throws Exception {
+    pollQuietSwarm();
+    int before = docker.requests().size();
+    var pass = new FutureTask<>(() -> get("/services"));
+    Thread.startVirtualThread(pass);
+    assertThrows(TimeoutException.class, () -> pass.get(1, TimeUnit.SECONDS));
+
+    docker.respondWith("/tasks", 200, "[]");
+    advance(Duration.ofSeconds(1));
+
+    assertResponse("services", pass.get(7, TimeUnit.SECONDS));
+    assertEquals("[]", get("/tasks", BLOG_TASKS_FILTER).text());
+    assertTrue(docker.requests().lastIndexOf("GET /networks") > before);
+  }
+
+  @Test
+  void servesNewTraefikAtOnceInQuietSwarm() throws IOException {
+    pollQuietSwarm();
+    get("/_ping");
+    assertResponse("services", traefik.get("/services", Duration.ofSeconds(7)));
+  }
+
+  private void pollQuietSwarm() throws IOException {
+    docker.respondWith(
+        "/tasks",
+        200,
+        FakeSwarmApi.resource("docker/tasks.json").replaceAll("(\"State\": *\")\\w+", "$1running"));
+    get("/services");
+    advance(Duration.ofMinutes(1));
+    get("/services");
   }
 
   @ParameterizedTest
