@@ -622,7 +622,7 @@
       <properties>
         <deb>${project.build.directory}/deb</deb>
         <!-- JVM options of both daemons: use little memory, return it to the OS early, and exit on OutOfMemoryError. -->
-        <deb.daemon.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms8m -Xmn3m -Xss256k -XX:-UsePerfData -XX:TrimNativeHeapInterval=10000 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20 -XX:-ShrinkHeapInSteps -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:+ExitOnOutOfMemoryError -XX:+ErrorFileToStderr -Xlog:disable -Xlog:all=warning:stderr</deb.daemon.flags>
+        <deb.daemon.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms8m -Xmn3m -Xss256k -XX:-UsePerfData -XX:TrimNativeHeapInterval=10000 -XX:C1MaxInlineSize=10 -Djdk.reflect.useNativeAccessorOnly=true -XX:MarkSweepDeadRatio=0 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:+ExitOnOutOfMemoryError -XX:+ErrorFileToStderr -Xlog:disable -Xlog:all=warning:stderr</deb.daemon.flags>
       </properties>
       <build>
         <plugins>

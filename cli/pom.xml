@@ -22,7 +22,7 @@
     <!-- The default apt repository of "pcctl node install". A release sets it with -Drepository.url=URL. -->
     <repository.url/>
     <!-- Without useNativeAccessorOnly, reflection generates classes at each start that no AOT cache holds. -->
-    <deb.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true -Xlog:disable -Xlog:all=warning:stderr</deb.flags>
+    <deb.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true -Xlog:disable -Xlog:all=warning:stderr</deb.flags>
   </properties>
 
   <dependencies>

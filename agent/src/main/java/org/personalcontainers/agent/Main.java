@@ -3,9 +3,9 @@ package org.personalcontainers.agent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import org.personalcontainers.core.process.BuildVersion;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.process.HeapLimiter;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.transport.disk.IoErrorText;
 
@@ -28,9 +28,7 @@ public final class Main {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> close(agent)));
       notifyReady();
       log("personal-containers-agent " + BuildVersion.NUMBER + " started");
-      // Returns the memory that only startup needed to the operating system.
-      System.gc();
-      new CountDownLatch(1).await();
+      HeapLimiter.run();
     } catch (Exception e) {
       System.err.println(
           "personal-containers-agent cannot start: "

@@ -3,7 +3,7 @@ package org.personalcontainers.manager;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.core.process.BuildVersion;
-import org.personalcontainers.manager.server.HeapLimiter;
+import org.personalcontainers.core.process.HeapLimiter;
 import org.personalcontainers.manager.server.Manager;
 import org.personalcontainers.manager.server.ManagerPaths;
 import org.personalcontainers.transport.acceptor.RefusalLog;

@@ -30,7 +30,11 @@ import org.personalcontainers.transport.identity.TlsChannelBinding;
  */
 final class ClientConnection extends DefaultBHttpClientConnection {
   private static final Http1Config LIMITS =
-      Http1Config.custom().setMaxLineLength(16 * 1024).setMaxHeaderCount(64).build();
+      Http1Config.custom()
+          .setBufferSize(8 * 1024)
+          .setMaxLineLength(16 * 1024)
+          .setMaxHeaderCount(64)
+          .build();
   private static final int MAX_INTERIM_RESPONSES = 10;
 
   /**

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.server;
+package org.personalcontainers.core.process;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,7 +16,7 @@ public final class HeapLimiter {
     while (!Thread.currentThread().isInterrupted()) {
       if (Runtime.getRuntime().totalMemory() > limit) {
         System.gc();
-        limit = Runtime.getRuntime().totalMemory() * 4 / 3;
+        limit = Runtime.getRuntime().totalMemory() * 6 / 5;
       }
       LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
     }

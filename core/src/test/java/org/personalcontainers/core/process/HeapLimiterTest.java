@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.server;
+package org.personalcontainers.core.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
