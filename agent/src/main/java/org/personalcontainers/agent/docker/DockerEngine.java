@@ -272,9 +272,17 @@ public final class DockerEngine implements DockerDaemon {
                 .withJoinToken(token.value())
                 .exec();
     return infoCache.runChange(
-        () ->
-            initTracker.join(
-                () -> DockerResults.from(api.withTimeout(MEMBERSHIP_TIMEOUT).run(join))));
+        () -> {
+          DaemonResult result =
+              initTracker.join(
+                  () -> DockerResults.from(api.withTimeout(MEMBERSHIP_TIMEOUT).run(join)));
+          if (result instanceof DaemonResult.Done) {
+            // A new swarm manager needs a second for its first response. No observation should wait
+            // for that.
+            api.get("/swarm");
+          }
+          return result;
+        });
   }
 
   private static String withPort(IpAddress address) {

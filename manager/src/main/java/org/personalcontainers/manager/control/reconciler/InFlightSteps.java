@@ -11,6 +11,7 @@ import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
@@ -69,6 +70,10 @@ final class InFlightSteps {
    */
   long quietSince() {
     return quietSince;
+  }
+
+  boolean restartsGluster() {
+    return pending.keySet().stream().anyMatch(HostStep.SetStorageTls.class::isInstance);
   }
 
   boolean isEmpty() {

@@ -174,6 +174,11 @@ final class StepBackoff {
       long delay = Math.min(clock.now() - repetition.since(), max);
       backoffs.put(step, new Backoff(0, clock.now() + delay, clock.now() + delay));
     }
+    if (inFlight.restartsGluster()) {
+      // An observation would wait a full second for glusterd.
+      return Math.max(
+          repeatDelay(repetition.count(), timing), ReconcileTiming.BUSY_DEBOUNCE_MILLIS);
+    }
     return inFlight.isEmpty() || step instanceof StorageStep.PoolStep
         ? repeatDelay(repetition.count(), timing)
         : Math.max(repeatDelay(repetition.count(), timing), ReconcileTiming.RESULT_BATCH_MILLIS);
