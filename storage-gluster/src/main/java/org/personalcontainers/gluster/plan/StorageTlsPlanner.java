@@ -28,6 +28,7 @@ public final class StorageTlsPlanner implements ResourcePlanner {
     }
     boolean enabled = input.ledger().usesStorageTls();
     boolean needsCertificates = enabled || input.spec().storage().tls().orElse(false);
+    SortedSet<String> trusted = input.ledger().storageNames();
     for (NodeName node : input.spec().nodes().keySet()) {
       if (input.ledger().lostNodes().contains(node)) {
         continue;
@@ -37,7 +38,7 @@ public final class StorageTlsPlanner implements ResourcePlanner {
           .ifPresent(
               tls -> {
                 if (needsCertificates) {
-                  nextCertificateStep(input.ledger(), node, tls)
+                  nextCertificateStep(input.ledger(), trusted, node, tls)
                       .ifPresent(step -> builder.add(SUBJECT, step));
                 }
                 // Without a key from the agent, TLS was set up manually and is left on.
@@ -79,7 +80,8 @@ public final class StorageTlsPlanner implements ResourcePlanner {
   }
 
   /** Returns empty if the node has a current certificate and trusts exactly the recorded nodes. */
-  static Optional<Step> nextCertificateStep(Ledger ledger, NodeName node, StorageTlsStatus tls) {
+  static Optional<Step> nextCertificateStep(
+      Ledger ledger, SortedSet<String> trusted, NodeName node, StorageTlsStatus tls) {
     if (tls.key().isEmpty()) {
       return Optional.of(new HostStep.CreateStorageKey(node));
     }
@@ -88,7 +90,7 @@ public final class StorageTlsPlanner implements ResourcePlanner {
       return Optional.of(new WriteLedger(new LedgerEntry.StorageKeyCreated(node, key)));
     }
     String name = ledger.storageName(node).orElseThrow();
-    SortedSet<String> trusted = ledger.storageNames();
+
     boolean isCurrent =
         tls.certificate()
             .filter(

@@ -89,7 +89,8 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
     if (mounts(node).anyMatch(mount -> mount.adoption().isPresent())) {
       return Optional.of("the adoption of the mounts on " + node + " to complete");
     }
-    return StorageTlsPlanner.nextCertificateStep(input.ledger(), node, tls.get())
+    return StorageTlsPlanner.nextCertificateStep(
+            input.ledger(), input.ledger().storageNames(), node, tls.get())
         .filter(_ -> enabled)
         .map(_ -> "a storage certificate on " + node);
   }

@@ -5,6 +5,7 @@ import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -18,6 +19,8 @@ public final class StorageCa {
 
   private final CertificateSubject subject;
   private final KeyPair key;
+  private Set<String> lastTrusted = Set.of();
+  private String lastCaCertificate = "";
 
   private StorageCa(CertificateSubject subject, KeyPair key) {
     this.subject = subject;
@@ -57,8 +60,18 @@ public final class StorageCa {
         CertificatePemCodec.encode(
             X509Certificates.createMember(
                 node(name), CertificateRole.AGENT, nodeKey, notAfter, issuer)),
-        CertificatePemCodec.encode(
-            X509Certificates.createCa(subject, key, trusted.stream().map(this::node).toList())));
+        caCertificate(trusted));
+  }
+
+  /** When a node joins, all nodes get the same certificate, which grows with the cluster. */
+  private synchronized String caCertificate(SortedSet<String> trusted) {
+    if (!lastTrusted.equals(trusted)) {
+      lastCaCertificate =
+          CertificatePemCodec.encode(
+              X509Certificates.createCa(subject, key, trusted.stream().map(this::node).toList()));
+      lastTrusted = Set.copyOf(trusted);
+    }
+    return lastCaCertificate;
   }
 
   /** Returns the common name of a node's certificate. */

@@ -157,7 +157,8 @@ final class X509Certificates {
       signature.update(content);
       byte[] der =
           DerEncoder.sequence(content, ECDSA_WITH_SHA256, DerEncoder.bits(0, signature.sign()));
-      return parse(der);
+      // A storage CA that names more than about 170 nodes exceeds the limit for untrusted input.
+      return parseAnySize(der);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot sign with ECDSA", e);
     }
@@ -167,6 +168,10 @@ final class X509Certificates {
     if (der.length > MAX_BYTES) {
       throw new CertificateException("certificate is larger than " + MAX_BYTES + " bytes");
     }
+    return parseAnySize(der);
+  }
+
+  private static X509Certificate parseAnySize(byte[] der) throws CertificateException {
     return (X509Certificate)
         CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
   }

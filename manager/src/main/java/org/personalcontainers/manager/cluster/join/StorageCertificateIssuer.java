@@ -21,6 +21,8 @@ public final class StorageCertificateIssuer {
 
   private final DocumentStore store;
   private final InstantSource clock;
+  private Optional<String> parsedPem = Optional.empty();
+  private Optional<StorageCa> parsed = Optional.empty();
 
   public StorageCertificateIssuer(DocumentStore store, InstantSource clock) {
     this.store = store;
@@ -47,6 +49,11 @@ public final class StorageCertificateIssuer {
                   store.commit(
                       term, List.of(new DocumentWrite.Put(NAME, DocumentWrite.ABSENT, pem))));
     }
-    return store.get(NAME).map(document -> StorageCa.fromPem(document.content().text()));
+    Optional<String> stored = store.get(NAME).map(document -> document.content().text());
+    if (!stored.equals(parsedPem)) {
+      parsed = stored.map(StorageCa::fromPem);
+      parsedPem = stored;
+    }
+    return parsed;
   }
 }
