@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.api.cluster.ClusterApi;
+import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
@@ -24,6 +25,7 @@ import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.LabException;
@@ -47,6 +49,7 @@ public final class ScaleBench implements Callable<Integer> {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration CONVERGENCE_TIMEOUT = Duration.ofMinutes(20);
   private static final int REQUESTS = 20;
+  private static final int MAX_BOOTSTRAP_NODES = 50;
 
   @Option(
       names = "--nodes",
@@ -99,13 +102,18 @@ public final class ScaleBench implements Callable<Integer> {
         LeaderProcess leader = new LeaderProcess(root, flags);
         BoundedHttpClient client =
             BoundedHttpClient.unix(sockets.resolve("manager.sock"), 8 << 20)) {
-      String yaml = agents.prepareBootstrap(sockets.resolve("agent.sock"), size);
+      String yaml =
+          agents.prepareBootstrap(
+              sockets.resolve("agent.sock"), Math.min(size, MAX_BOOTSTRAP_NODES));
       log("the manager has started with a live heap of " + (leader.liveHeapBytes() >> 20) + " MB");
       client.send(
           ClusterApi.BOOTSTRAP.call(
               new BootstrapMessages.Request(Optional.of(yaml), Optional.empty())),
           TIMEOUT);
       awaitConvergence(client);
+      if (size > MAX_BOOTSTRAP_NODES) {
+        join(agents, client, size - MAX_BOOTSTRAP_NODES);
+      }
       for (int i = 0; i * SERVICES_PER_STACK < size * SERVICES_PER_NODE; i++) {
         deploy(client, new StackName("stack" + i));
       }
@@ -121,6 +129,20 @@ public final class ScaleBench implements Callable<Integer> {
     } finally {
       FileTrees.delete(root);
     }
+  }
+
+  private void join(SimulatedAgents agents, BoundedHttpClient client, int count)
+      throws IOException {
+    var request = new JoinKeyList.CreateRequest(Optional.empty(), Optional.of(count));
+    JoinKey key =
+        JoinKey.parse(client.send(ClusterApi.CREATE_JOIN_KEY.call(request), TIMEOUT).key());
+    for (int joined = 1; joined <= count; joined++) {
+      agents.join(client, key);
+      if (joined % 10 == 0) {
+        log(joined + " more nodes have joined");
+      }
+    }
+    awaitConvergence(client);
   }
 
   private static void deploy(BoundedHttpClient client, StackName stack) throws IOException {

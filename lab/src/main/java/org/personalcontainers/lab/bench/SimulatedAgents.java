@@ -56,6 +56,7 @@ import org.personalcontainers.lab.sim.world.World;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentInfo;
 import org.personalcontainers.transport.agent.AgentRoute;
+import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
@@ -66,10 +67,17 @@ import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.TlsIdentity;
 import org.personalcontainers.transport.join.AdmissionDelivery;
 import org.personalcontainers.transport.join.BootstrapReservationResult;
+import org.personalcontainers.transport.join.ForwardedJoin;
 import org.personalcontainers.transport.join.JoinAdmission;
 import org.personalcontainers.transport.join.JoinCandidate;
+import org.personalcontainers.transport.join.JoinDecision;
+import org.personalcontainers.transport.join.JoinHello;
+import org.personalcontainers.transport.join.JoinPoll;
+import org.personalcontainers.transport.join.JoinSide;
+import org.personalcontainers.transport.join.JoinTranscript;
 import org.personalcontainers.transport.join.JoiningNode;
 import org.personalcontainers.transport.join.NodePublicKey;
+import org.personalcontainers.transport.join.Nonce;
 import org.personalcontainers.transport.join.PreBootstrapState;
 
 /**
@@ -134,6 +142,34 @@ final class SimulatedAgents implements AutoCloseable {
         + all.stream()
             .map(it -> "  %s: {address: %s}\n".formatted(it.node().name(), it.node().address()))
             .collect(Collectors.joining());
+  }
+
+  /** Starts another agent, and sends its join request as the leader's agent would forward it. */
+  void join(BoundedHttpClient manager, JoinKey joinKey) throws IOException {
+    SimulatedAgent agent = add();
+    JoinCandidate candidate = agent.candidate();
+    JoinHello hello =
+        new JoinHello(CLUSTER, joinKey.id(), candidate.node(), Nonce.generate(random));
+    JoinTranscript transcript =
+        new JoinTranscript(
+            CLUSTER,
+            "00",
+            candidate.key(),
+            agents.getFirst().candidate().key(),
+            hello.nonce(),
+            Nonce.generate(random),
+            candidate.node());
+    JoinPoll poll =
+        new JoinPoll(
+            hello, transcript.proof(joinKey, JoinSide.CLIENT), Optional.empty(), Optional.empty());
+    JoinDecision decision =
+        manager.send(
+            AgentEndpoints.FORWARD_JOIN_POLL.call(new ForwardedJoin(poll, transcript)),
+            ScaleBench.TIMEOUT);
+    if (!(decision instanceof JoinDecision.Admitted(JoinAdmission admission))) {
+      throw new IOException(candidate.node().name() + " was not admitted: " + decision);
+    }
+    agent.admit(admission);
   }
 
   private synchronized SimulatedAgent add() throws IOException {
