@@ -24,6 +24,7 @@ import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 
 /** Formats the cluster status as tables and as progress lines. */
@@ -221,6 +222,8 @@ public final class StatusTables {
   private static boolean isOnlyRetrying(ClusterStatus status) {
     return status.cached().isEmpty()
         && status.operations().isEmpty()
+        && status.waiting().stream()
+            .noneMatch(wait -> wait.subject().kind() == PlanSubject.Kind.AVAILABILITY)
         && status.next().isEmpty()
         && status.nodes().stream().allMatch(node -> node.activities().isEmpty());
   }

@@ -235,7 +235,7 @@ public final class NodeCommands {
             volumes. Fails if no other node can run tasks. To reverse it, use pcctl node activate.
             Services that can only run on this node are stopped; they are listed before you
             confirm. Draining does not check whether the node is safe to power off; see pcctl
-            cluster status.
+            node safe.
             """)
         .examples("pcctl node drain pi3", "pcctl node drain pi3 --dry-run")
         .add(nodeArgument())
