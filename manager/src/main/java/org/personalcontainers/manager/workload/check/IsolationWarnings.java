@@ -10,6 +10,7 @@ import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Reports how a deployment changes the connections between stacks. */
@@ -25,7 +26,7 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
       warnings.add(
           "the stack leaves the shared network proxy_traefik, and can no longer connect to the stacks there or be reached by them; to stay on it, deploy with --network proxy_traefik");
     }
-    if (isShared && !next.text().contains(IngressNetworks.SHARED)) {
+    if (isShared && !namesSharedNetwork(ComposeYaml.tree(next.text()))) {
       warnings.add(
           "the stack is not isolated: --network or its label prometheus.io/scrape puts it on the shared network proxy_traefik");
     }
@@ -35,6 +36,18 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
           "the ingress has no free network for this stack, so it first restarts with more networks; each node in turn serves no requests during its restart");
     }
     return warnings;
+  }
+
+  private static boolean namesSharedNetwork(YamlNode node) {
+    return switch (node) {
+      case YamlNode.Scalar scalar -> scalar.text().equals(IngressNetworks.SHARED);
+      case YamlNode.Sequence list ->
+          list.items().stream().anyMatch(IsolationWarnings::namesSharedNetwork);
+      case YamlNode.Mapping map ->
+          map.entry(IngressNetworks.SHARED).isPresent()
+              || map.entries().stream().anyMatch(entry -> namesSharedNetwork(entry.value()));
+      case YamlNode.Invalid _ -> false;
+    };
   }
 
   private static boolean isOnSharedNetwork(StackRevision revision) {
