@@ -20,7 +20,9 @@ class TerraformTest {
   private static final Path MODULES = Checkout.file("terraform");
   private static final String SHARED = "cli/src/main/resources/org/personalcontainers/cli/install";
 
-  /** conda-forge has only provider 1.20.0. terraform/README.md lists these differences. */
+  /**
+   * conda-forge has only provider 1.20.0. docs/reference/test-coverage.md lists these differences.
+   */
   private static final String ADAPT_TO_OLD_PROVIDER =
       """
       sed -i -e 's/~> 2\\.[0-9]*/1.20.0/' -e 's/digitalocean_reserved_ip/digitalocean_floating_ip/g' \
