@@ -88,7 +88,9 @@ final class DeployComparison {
   private void deployWithDocker() {
     run(DOCKER_DEPLOY + FILE + " bare");
     Await.until(
-        TIMEOUT, Duration.ofMillis(50), "the Docker stack to be running",
+        TIMEOUT,
+        Duration.ofMillis(50),
+        "the Docker stack to be running",
         () ->
             node.shell("docker service ls --filter name=bare_web --format '{{.Replicas}}'")
                 .equals("3/3"));

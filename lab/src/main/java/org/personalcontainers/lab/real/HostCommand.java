@@ -113,8 +113,8 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
   private boolean await(Process process, Duration limit) {
     try {
       long start = System.nanoTime();
-boolean ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-SlowStepLog.ended(start, this::commandLine);
+      boolean ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+      SlowStepLog.ended(start, this::commandLine);
       if (!ended) {
         kill(process);
       }

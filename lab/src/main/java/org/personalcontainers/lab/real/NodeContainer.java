@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.real;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A node that runs as a container of the lab's Docker Engine, on the host's kernel. */
 record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet, NodeDisks disks)
@@ -24,21 +24,25 @@ record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet,
       """;
 
   /** Every command needs the PID, and asking Docker for it takes longer than most commands. */
-private static final Map<NodeContainer, ProcessHandle> INIT_PROCESSES = new ConcurrentHashMap<>();
+  private static final Map<NodeContainer, ProcessHandle> INIT_PROCESSES = new ConcurrentHashMap<>();
 
-static Path hostPath(long pid, String path) {
+  static Path hostPath(long pid, String path) {
     return Path.of("/proc", Long.toString(pid), "root").resolve(path.substring(1));
   }
 
-  @Override public Optional<Long> pid() {
-ProcessHandle known = INIT_PROCESSES.get(this);
-if (known != null && known.isAlive()) { return Optional.of(known.pid()); }
-Optional<Long> pid = inspectPid();
-pid.flatMap(ProcessHandle::of).ifPresent(process -> INIT_PROCESSES.put(this, process));
-return pid;
-}
+  @Override
+  public Optional<Long> pid() {
+    ProcessHandle known = INIT_PROCESSES.get(this);
+    if (known != null && known.isAlive()) {
+      return Optional.of(known.pid());
+    }
+    Optional<Long> pid = inspectPid();
+    pid.flatMap(ProcessHandle::of).ifPresent(process -> INIT_PROCESSES.put(this, process));
+    return pid;
+  }
 
-private Optional<Long> inspectPid() { CommandResult output =
+  private Optional<Long> inspectPid() {
+    CommandResult output =
         engine().docker("inspect", "--type", "container", "-f", "{{.State.Pid}}", name()).run();
     if (!output.ok() && !output.err().contains("No such")) {
       throw new LabException(

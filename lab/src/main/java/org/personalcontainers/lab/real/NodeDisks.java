@@ -29,6 +29,7 @@ record NodeDisks(Path directory) {
             "lazy_itable_init=0,lazy_journal_init=0",
             newBrick.toString())
         .runChecked();
+    configureBarriers(newBrick);
     HostFiles.move(newBrick, brick());
     replaceSystem(baseImage, sizes);
   }
@@ -36,8 +37,19 @@ record NodeDisks(Path directory) {
   /** Replaces the system disk with a new one, and keeps the brick disk. */
   void replaceSystem(Path baseImage, DiskSizes sizes) {
     replaceSystem(baseImage);
+    configureBarriers(system());
     if (sizes.systemGib() > DiskSizes.DEFAULT.systemGib()) {
       HostCommand.of("resize2fs", "-f", system().toString(), sizes.systemGib() + "G").runChecked();
+    }
+  }
+
+  /**
+   * Without barriers, a sync ends in the host's page cache, which a node's power cut does not
+   * clear. With them, it passes through two more file systems and takes ten times as long.
+   */
+  private static void configureBarriers(Path disk) {
+    if (Boolean.getBoolean(RealLab.FAST_DISKS)) {
+      HostCommand.of("tune2fs", "-o", "nobarrier", disk.toString()).runChecked();
     }
   }
 

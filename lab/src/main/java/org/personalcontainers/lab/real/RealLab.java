@@ -13,6 +13,9 @@ import org.personalcontainers.core.spec.NodeName;
  * survives a crash of any of them.
  */
 public final class RealLab implements AutoCloseable {
+  /** The system property that gives new nodes faster disks. A crash of the host damages those. */
+  public static final String FAST_DISKS = "lab.fastDisks";
+
   private final LabHome home;
   private final LabDirectory directory;
   private final LabDockerEngine engine;

@@ -1,6 +1,5 @@
 package org.personalcontainers.lab.shard;
 
-import org.personalcontainers.lab.real.SlowStepLog;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
@@ -18,6 +17,7 @@ import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.LabName;
 import org.personalcontainers.lab.real.RealLab;
+import org.personalcontainers.lab.real.SlowStepLog;
 import org.personalcontainers.lab.shard.Shard.Entry;
 
 /** Runs each entry of one shard in its own JVM, and owns the lab that its drills share. */
@@ -72,7 +72,7 @@ final class ShardRunner implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-D" + SlowStepLog.PROPERTY + "=true");
-command.addAll(
+    command.addAll(
         List.of("-ea", "-XX:+UseSerialGC", "-Xmx1g", "--enable-native-access=ALL-UNNAMED", "-cp"));
     if (entry.isClass()) {
       Path target = Checkout.file("lab/target");
