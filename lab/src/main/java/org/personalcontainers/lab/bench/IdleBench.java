@@ -113,7 +113,7 @@ public final class IdleBench implements Callable<Integer> {
                       "-c",
                       "pg_isready --host=127.0.0.1")
                   .ok());
-      cluster.configureBackups();
+      cluster.configureBackups(lab.nodes().getFirst());
       log("Waiting " + SETTLE_TIME.toMinutes() + " min for the work of the setup to end.");
       Await.elapse(SETTLE_TIME);
       measure(lab);

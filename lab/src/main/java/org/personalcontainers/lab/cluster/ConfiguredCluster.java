@@ -13,7 +13,7 @@ import org.personalcontainers.lab.real.RealNode;
 
 /**
  * Adds the ingress, a floating address, a web app, alerts and backups to a new cluster. This
- * process receives the alerts, and the first node has the backup repository.
+ * process receives the alerts.
  */
 public final class ConfiguredCluster implements AutoCloseable {
   private static final CounterApp APP = CounterApp.POSTGRES;
@@ -55,28 +55,28 @@ public final class ConfiguredCluster implements AutoCloseable {
   private static void configureAlerts(RealNode node, String url) {
     String yaml =
         node.output("pcctl", "cluster", "show", "--output", "yaml")
+                .replaceFirst("(?m)^alerts:.*(\n .*)*", "")
             + "\nalerts: {grace: 1m, webhook: {url: \"%s\"}}\n".formatted(url);
     node.output("sh", "-c", "printf %s \"$1\" | pcctl cluster apply --yes --file -", "sh", yaml);
   }
 
   /** Also backs up all stacks. The schedule is off, so that no run depends on the time of day. */
-  public void configureBackups() {
-    first.shell(
-        "ssh-keygen -qt ed25519 -N '' -f /root/key && mkdir -p /root/.ssh && cat /root/key.pub >> /root/.ssh/authorized_keys && sync -f /");
+  public void configureBackups(RealNode server) {
+    if (first.run("test", "-e", "/root/key").ok()) {
+      return;
+    }
+    String key = first.shell("ssh-keygen -qt ed25519 -N '' -f /root/key && cat /root/key.pub");
+    server.output(
+        "sh", "-c", "mkdir -p /root/.ssh && echo \"$0\" >> /root/.ssh/authorized_keys", key);
     LabStack.pcctl(
-        lab, "backup init sftp:root@" + first.address() + ":/gluster/backups --ssh-key /root/key");
+        lab, "backup init sftp:root@" + server.address() + ":/gluster/backups --ssh-key /root/key");
     first.shell(
         "pcctl cluster show -o yaml | sed -E 's/^(  schedule|  restore_test): .*/\\1: never/' | pcctl cluster apply --yes --file -");
   }
 
-  /** A real repository is outside the cluster, and would not lose power with it. */
-  public void syncRepository() {
-    first.output("sync", "-f", "/gluster");
-  }
-
   /** Deploys an app that answers each request from PostgreSQL and from a shared file. */
   public void deployApp() {
-    first.shell("printf " + CounterApp.PASSWORD + " | pcctl secret set counter-password");
+    first.shell("printf " + CounterApp.PASSWORD + " | pcctl secret set counter-password --yes");
     updateApp(1);
     first.shell("echo %s > %s && sync %2$s".formatted(NOTE, APP.noteFile()));
     APP.awaitRows(first, NOTE);

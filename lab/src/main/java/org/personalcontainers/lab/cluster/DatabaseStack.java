@@ -126,6 +126,19 @@ public final class DatabaseStack implements AutoCloseable {
     stack.deploy(composeFile(), "--no-wait");
   }
 
+  /** Fills half of PostgreSQL's volume with a file, unless it has that from an earlier run. */
+  public void fillHalf() {
+    node(awaitCommit(Database.POSTGRES))
+        .outputWithin(
+            TIMEOUT.multipliedBy(Math.ceilDiv(volumeMib, 1024)),
+            "sh",
+            "-c",
+            "[ -e $1 ] || dd if=/dev/urandom of=$1 bs=1M count=$2 conv=fsync",
+            "sh",
+            Database.POSTGRES.volume().mountPoint() + "/filler",
+            Integer.toString(volumeMib / 2));
+  }
+
   public long volumeBytes() {
     return (long) volumeMib << 20;
   }

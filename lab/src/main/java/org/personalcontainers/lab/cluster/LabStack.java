@@ -3,6 +3,7 @@ package org.personalcontainers.lab.cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
@@ -28,8 +29,16 @@ public record LabStack(RealLab lab, String name) {
         .toList();
   }
 
-  /** Loads lab images on all nodes, and syncs them so that they survive a power cut. */
+  /**
+   * Loads lab images on all nodes, and syncs them so that they survive a power cut. In a lab with a
+   * {@link RegistryMirror}, only that gets them.
+   */
   public static void loadImages(RealLab lab, String... images) {
+    Optional<RegistryMirror> mirror = RegistryMirror.of(lab);
+    if (mirror.isPresent()) {
+      Stream.of(images).forEach(mirror.get()::push);
+      return;
+    }
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
     List<Path> archives = Stream.of(images).map(store::archive).toList();
     Parallel.forEach(

@@ -44,9 +44,13 @@ public final class RequestStream implements AutoCloseable {
         PeriodicTask.every(Duration.ofMillis(250), "request the app", failures::add, this::probe);
   }
 
+  static String address(RealLab lab) {
+    return lab.nodes().getFirst().address().replaceFirst("\\d+$", "9");
+  }
+
   /** Deploys the ingress, the floating address and the app. Returns the address. */
   public static String deploy(RealLab lab) {
-    String address = lab.nodes().getFirst().address().replaceFirst("\\d+$", "9");
+    String address = address(lab);
     LabStack.loadImages(lab, "traefik", DatabaseStack.SQLITE_IMAGE);
     LabStack.pcctl(lab, "stack deploy core --yes --set DOMAIN=lab.test");
     LabStack.pcctl(lab, "cluster vip " + address + " --yes");

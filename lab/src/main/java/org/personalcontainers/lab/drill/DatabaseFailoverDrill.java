@@ -100,17 +100,7 @@ volumes:
   data:
 """
                 .formatted(DatabaseStack.SQLITE_IMAGE));
-    // A lab that has run the drill before has the file already.
-    databases
-        .node(databases.awaitCommit(DatabaseStack.Database.POSTGRES))
-        .outputWithin(
-            TIMEOUT.multipliedBy(gib),
-            "sh",
-            "-c",
-            "[ -e $1 ] || dd if=/dev/urandom of=$1 bs=1M count=$2 conv=fsync",
-            "sh",
-            DatabaseStack.Database.POSTGRES.volume().mountPoint() + "/filler",
-            Integer.toString((gib << 10) / 2));
+    databases.fillHalf();
     return databases;
   }
 

@@ -62,7 +62,7 @@ enum DatabaseFault {
     /** How long a replaced holder gets to write its old data. */
     private static final Duration STALE_WRITES = Duration.ofSeconds(15);
 
-    private static final Duration OUTAGE = Duration.ofSeconds(60);
+    static final Duration OUTAGE = Duration.ofSeconds(60);
     private static final int GROWTH_MIB = 1024;
     private static final int MAX_DRAIN_DELAY_MILLIS = 3000;
 

@@ -101,7 +101,7 @@ public final class DrillCommand implements Callable<Integer> {
       names = "--fault",
       paramLabel = "NAME",
       description =
-          "For the health and database-failover drills: inject only this fault. Can be repeated.")
+          "For the health, database-failover and soak drills: inject only this fault. Can be repeated.")
   private List<String> faults = new ArrayList<>();
 
   @Option(
@@ -170,7 +170,10 @@ public final class DrillCommand implements Callable<Integer> {
     return Stream.of(
             DRILLS,
             LONG_DRILLS,
-            List.of(databases, health, new SoakDrill(minutes.map(Duration::ofMinutes))))
+            List.of(
+                databases,
+                health,
+                new SoakDrill(minutes.map(Duration::ofMinutes), faultsOf("soak"))))
         .flatMap(List::stream);
   }
 

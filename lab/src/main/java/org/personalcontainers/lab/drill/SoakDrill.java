@@ -34,6 +34,7 @@ import org.personalcontainers.lab.cluster.ConfiguredCluster;
 import org.personalcontainers.lab.cluster.DaemonSocket;
 import org.personalcontainers.lab.cluster.DatabaseStack;
 import org.personalcontainers.lab.cluster.DatabaseStack.Database;
+import org.personalcontainers.lab.cluster.Household;
 import org.personalcontainers.lab.cluster.LabStack;
 import org.personalcontainers.lab.drill.SoakReport.Probe;
 import org.personalcontainers.lab.drill.SoakReport.Resource;
@@ -45,12 +46,21 @@ import org.personalcontainers.lab.real.RealNode;
 /**
  * Runs a fully configured cluster through random faults, deployments, backups and reboots. After a
  * failed action it continues if the cluster recovers, so that one run can find several defects.
+ *
+ * @param selected the actions to run in this order; empty for random ones
  */
-record SoakDrill(Optional<Duration> duration) implements Drill {
+record SoakDrill(Optional<Duration> duration, List<String> selected) implements Drill {
   /** After a full brick, Gluster starts the heal only within ten minutes. */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  private static final int DATABASE_MIB = 3072;
+
+  // The budgets for the longest outage of any app.
+  private static final Duration FAILOVER = Duration.ofSeconds(60);
+  private static final Duration COLD_START = Duration.ofSeconds(90);
+  private static final Duration PLANNED = Duration.ofSeconds(30);
 
   private static final String DIAGNOSTICS =
       """
@@ -86,13 +96,18 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
     Duration length = duration.orElse(Duration.ofMinutes(context.fullOrShort(120, 12)));
     context.log("seed " + context.seed() + ", " + length.toMinutes() + " minutes");
     SoakReport report = new SoakReport();
+    Household household = new Household(context.lab());
     try (ConfiguredCluster cluster = new ConfiguredCluster(context.lab(), context::log);
-        DatabaseStack databases = DatabaseStack.deploy(context.lab())) {
+        DatabaseStack databases =
+            DatabaseStack.deploy(context.lab(), DATABASE_MIB, DatabaseStack.Load.LIGHT)) {
+      household.deployApps(context::log);
+      context.log("filling the volume of a database");
+      databases.fillHalf();
       context.log("deploying the PostgreSQL app");
       cluster.deployApp();
       context.log("configuring backups");
-      cluster.configureBackups();
-      new Run(context, cluster, databases, report, start).execute(length);
+      cluster.configureBackups(household.server());
+      new Run(context, cluster, household, databases, report, start).execute(length, selected);
     } catch (RuntimeException e) {
       fail(context, report, "the drill ended early", e);
     }
@@ -115,12 +130,13 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
     }
   }
 
-  private record Action(String name, Consumer<Random> body) {}
+  private record Action(String name, Duration budget, Consumer<Random> body) {}
 
   private static final class Run {
     private final DrillContext context;
     private final RealLab lab;
     private final ConfiguredCluster cluster;
+    private final Household household;
     private final DatabaseStack databases;
     private final SoakReport report;
     private final long startNanos;
@@ -133,12 +149,14 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
     Run(
         DrillContext context,
         ConfiguredCluster cluster,
+        Household household,
         DatabaseStack databases,
         SoakReport report,
         long startNanos) {
       this.context = context;
       this.lab = context.lab();
       this.cluster = cluster;
+      this.household = household;
       this.databases = databases;
       this.report = report;
       this.startNanos = startNanos;
@@ -149,11 +167,13 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
       return DrillContext.secondsSince(startNanos);
     }
 
-    void execute(Duration length) {
+    void execute(Duration length, List<String> selected) {
       List<PeriodicTask> monitors = new ArrayList<>();
       try {
         monitors.add(monitor(Probe.WEB, cluster::webAnswers));
         monitors.add(monitor(Probe.APP, cluster::appAnswers));
+        monitors.add(monitor(Probe.LOGIN, household::wikiAnswers));
+        monitors.add(monitor(Probe.GITEA, household::giteaAnswers));
         monitors.add(
             monitor(
                 Probe.POSTGRES,
@@ -164,13 +184,18 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
         context.nodes().forEach(node -> monitors.add(monitorStatus(node)));
         awaitRecovery();
         attempt("measure resources", this::measureResources);
-        attempt("perform the actions", () -> performActions(now() + length.toSeconds()));
+        attempt(
+            "perform the actions",
+            selected.isEmpty()
+                ? () -> performActions(now() + length.toSeconds())
+                : () -> selected.stream().map(this::named).toList().forEach(this::perform));
       } finally {
         monitors.forEach(PeriodicTask::stop);
         monitors.forEach(task -> task.join(TIMEOUT));
       }
       context.log("checking all files, the alerts, the backups and the copies of the databases");
       attempt("check the databases", databases::verify);
+      attempt("check the large files", household::verifyLargeFiles);
       attempt("check all files", () -> writers.forEach(it -> it.verify(context.anyRunningNode())));
       attempt(
           "send an alert",
@@ -185,11 +210,7 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
 
     /** Every third action is maintenance. Each kind of it runs at least once. */
     private void performActions(double end) {
-      Action deployment = new Action("deployment", _ -> cluster.updateApp(writers.size() + 1L));
-      Action backup = new Action("backup", _ -> pcctl("backup run"));
-      List<Action> maintenance =
-          List.of(
-              deployment, backup, new Action("rolling-reboot", _ -> reboot()), deployment, backup);
+      List<Action> maintenance = maintenance();
       List<Action> faults = new ArrayList<>();
       for (int i = 0; now() < end; i++) {
         if (faults.isEmpty()) {
@@ -205,6 +226,34 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
       }
     }
 
+    private Action named(String name) {
+      List<Action> all = Stream.concat(faults().stream(), maintenance().stream()).toList();
+      return all.stream()
+          .filter(action -> action.name().equals(name))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new LabException.InvalidRequestException(
+                      "unknown fault \"%s\"; available faults: %s"
+                          .formatted(name, all.stream().map(Action::name).toList())));
+    }
+
+    private List<Action> maintenance() {
+      return List.of(
+          new Action("deployment", PLANNED, _ -> cluster.updateApp(writers.size() + 1L)),
+          new Action("backup", SoakReport.STALL, _ -> pcctl("backup run")),
+          new Action("rolling-reboot", PLANNED, _ -> reboot()),
+          new Action("git-commit", SoakReport.STALL, _ -> household.updateWiki()));
+    }
+
+    private static Duration budget(DatabaseFault fault) {
+      return switch (fault) {
+        case ALL_POWER_CUT -> COLD_START;
+        case ALL_LINKS_CUT -> DatabaseFault.Injector.OUTAGE.plus(COLD_START);
+        default -> FAILOVER;
+      };
+    }
+
     private List<Action> faults() {
       List<Action> faults = new ArrayList<>();
       // Repeated growth would fill the brick disks.
@@ -214,16 +263,19 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
           faults.add(
               new Action(
                   fault.toString(),
+                  budget(fault),
                   choices ->
                       new DatabaseFault.Injector(context, databases, choices).inject(fault)));
         } else if (context.fullOrShort(true, false)) {
-          faults.add(new Action(fault.toString(), choices -> fillBrick(pick(choices))));
+          faults.add(
+              new Action(fault.toString(), budget(fault), choices -> fillBrick(pick(choices))));
         }
       }
       for (TargetProcess process : TargetProcess.values()) {
         faults.add(
             new Action(
                 "kill-" + process.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                FAILOVER,
                 choices -> kill(pick(choices), process)));
       }
       return faults;
@@ -237,7 +289,7 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
       Random choices = new Random(random.nextLong());
       String step = "action " + (writers.size() + 1) + " (" + action.name() + ")";
       performed.add(action);
-      cluster.syncRepository();
+
       ChecksumWriter writer = ChecksumWriter.start(pick(choices)).slowly();
       writers.add(writer);
       context.log(step);
@@ -248,10 +300,11 @@ record SoakDrill(Optional<Duration> duration) implements Drill {
         }
         awaitRecovery();
       } finally {
-        report.addAction(action.name(), start, now());
+        report.addAction(action.name(), action.budget(), start, now());
         writer.stop();
       }
       attempt("databases after " + step, () -> context.log("  " + databases.verify()));
+      attempt("apps after " + step, () -> context.log("  " + household.verify()));
       attempt("files after " + step, () -> context.log("  " + writer.verify(pick(choices))));
       attempt("resources after " + step, this::measureResources);
     }

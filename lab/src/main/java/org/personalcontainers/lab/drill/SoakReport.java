@@ -1,5 +1,6 @@
 package org.personalcontainers.lab.drill;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -7,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,9 +19,14 @@ final class SoakReport {
   /** The health checks must notice an outage within this time. They probe a route once a minute. */
   static final int LASTING_SECONDS = 120;
 
+  /** The budget for an outage while nothing fails or moves. It allows one request to time out. */
+  static final Duration STALL = Duration.ofSeconds(10);
+
   enum Probe {
     WEB,
     APP,
+    LOGIN,
+    GITEA,
     POSTGRES,
     SQLITE
   }
@@ -67,6 +74,7 @@ final class SoakReport {
   private final TreeMap<Double, String> healthy = new TreeMap<>();
   private final Map<String, List<Period>> actions = new TreeMap<>();
   private final Map<Resource, Map<String, List<Long>>> resources = new EnumMap<>(Resource.class);
+  private final Map<String, Duration> budgets = new TreeMap<>();
   private final List<String> errors = new ArrayList<>();
 
   /** Returns whether the result starts or ends an outage. */
@@ -91,7 +99,8 @@ final class SoakReport {
     healthy.put(time, node);
   }
 
-  synchronized void addAction(String name, double start, double end) {
+  synchronized void addAction(String name, Duration budget, double start, double end) {
+    budgets.put(name, budget);
     actions.computeIfAbsent(name, _ -> new ArrayList<>()).add(new Period(start, end));
   }
 
@@ -116,6 +125,7 @@ final class SoakReport {
         (probe, list) -> {
           for (Outage outage : list) {
             Period period = outage.period();
+            checkBudget(probe, period).ifPresent(failures::add);
             var status = healthy.ceilingEntry(period.start() + LASTING_SECONDS);
             if (status != null && status.getKey() <= outage.lastFailure()) {
               failures.add(
@@ -137,6 +147,25 @@ final class SoakReport {
                   }
                 }));
     return failures;
+  }
+
+  /** An outage belongs to the action during which most of it happened. */
+  private Optional<String> checkBudget(Probe probe, Period outage) {
+    double seconds = outage.end() - outage.start();
+    Optional<String> action =
+        actions.entrySet().stream()
+            .filter(
+                it ->
+                    it.getValue().stream().anyMatch(period -> period.overlap(outage) > seconds / 2))
+            .map(Map.Entry::getKey)
+            .findFirst();
+    long budget = action.map(budgets::get).orElse(STALL).toSeconds();
+    return seconds <= budget
+        ? Optional.empty()
+        : Optional.of(
+            "%s was down for %.0f s from %.0f s (%s); the budget is %d s"
+                .formatted(
+                    probe, seconds, outage.start(), action.orElse("between actions"), budget));
   }
 
   record Availability(double percent, double longestOutage) {}

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.lab.real.BareMachine;
 import org.personalcontainers.lab.real.BuiltPackages;
+import org.personalcontainers.lab.real.DebianMirrorProxy;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;

@@ -5,15 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -25,10 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.lab.ansible.DebianMirrorProxy;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.image.ImageStore;
-import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.LabHome;
@@ -49,15 +42,6 @@ class ImportOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(12);
   private static final String IMPORT_MINIFLUX =
       "pcctl stack import pi@old:miniflux --domain feeds.example.org --yes";
-  private static final String ADD_USERS =
-      """
-      apt-get -q update && apt-get -q -y --no-install-recommends install sudo docker-compose
-      for user in pi anna; do
-        useradd --create-home --groups sudo $user && echo $user:correct-horse | chpasswd
-        mkdir /home/$user/.ssh && echo "$1" > /home/$user/.ssh/authorized_keys
-      done
-      echo 'pi ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/pi
-      """;
 
   /**
    * Changes data, breaks the connection or kills pcctl at the remote command that matches $CUT_AT.
@@ -102,19 +86,15 @@ class ImportOnNodesTest {
 
     List<RealNode> nodes = LabStack.runningNodes(lab);
 
-    String login = "-u anna:" + old.shell("cat /root/token");
+    String login = new ComposeHost(old).login();
     String source = "http://" + old.address();
-    Await.until(TIMEOUT, "Gitea", () -> old.run("curl", "-sf", source + ":3000/api/healthz").ok());
-    old.shell(
-        "curl -sf %s --json '{\"username\": \"team\"}' %s:3000/api/v1/orgs"
-            .formatted(login, source));
     gitea =
         new HttpWriter(
             lab.node("client"),
             "git.example.org",
             source + ":3000",
             nodes,
-            "/api/v1/orgs/team/labels",
+            ComposeHost.LABELS,
             login);
     miniflux =
         new HttpWriter(
@@ -137,35 +117,15 @@ class ImportOnNodesTest {
   }
 
   private void startComposeHost() {
-    String key =
-        pi1.shell(
-            "mkdir -p ~/.ssh; ssh-keygen -qt ed25519 -N '' -f ~/.ssh/id_ed25519; cat ~/.ssh/id_ed25519.pub");
-    pi1.shell(
-        "printf 'Host old\\nHostName %s\\nStrictHostKeyChecking accept-new\\n' > ~/.ssh/config"
-            .formatted(old.address()));
+    ComposeHost host = new ComposeHost(old);
+    host.start(pi1);
     pi1.output(
         "sh", "-c", "printf %s \"$0\" > /usr/local/bin/ssh; chmod +x /usr/local/bin/ssh", SSH);
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
-    Stream.of("gitea/gitea", "miniflux/miniflux", "postgres", "mariadb", "alpine/sqlite")
+    Stream.of("miniflux/miniflux", "postgres", "mariadb", "alpine/sqlite")
         .map(store::archive)
         .forEach(old::load);
-    try (DebianMirrorProxy mirror =
-            DebianMirrorProxy.startFor(old, Path.of("target/debian").toAbsolutePath());
-        InputStream script =
-            Objects.requireNonNull(
-                ImportOnNodesTest.class.getResourceAsStream("compose-host.sh"))) {
-      mirror.configureApt(old);
-      old.outputWithin(TIMEOUT, "sh", "-ec", ADD_USERS, "sh", key);
-      old.outputWithin(
-          TIMEOUT,
-          "sh",
-          "-c",
-          new String(script.readAllBytes(), StandardCharsets.UTF_8),
-          "sh",
-          registry.address() + ":5000/");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    host.runScript("compose-projects.sh", registry.address() + ":5000/");
   }
 
   private CommandResult run(String script) {

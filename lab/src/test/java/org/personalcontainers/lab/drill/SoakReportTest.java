@@ -3,8 +3,10 @@ package org.personalcontainers.lab.drill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.lab.drill.SoakReport.Availability;
 import org.personalcontainers.lab.drill.SoakReport.Probe;
@@ -12,6 +14,24 @@ import org.personalcontainers.lab.drill.SoakReport.Resource;
 
 class SoakReportTest {
   private final SoakReport report = new SoakReport();
+
+  @BeforeEach
+  void allowLongOutages() {
+    report.addAction("power-cut", Duration.ofMinutes(5), 0, 300);
+  }
+
+  @Test
+  void rejectsOutageBeyondTheBudgetOfItsAction() {
+    report.addHealthyStatus("pi1", 0);
+    report.addAction("partition", Duration.ofMinutes(1), 400, 600);
+    outage(399, 459);
+    outage(700, 710);
+    assertEquals(List.of(), report.failures());
+
+    outage(500, 561);
+    outage(800, 811);
+    assertEquals(2, report.failures().size());
+  }
 
   private void outage(int start, int end) {
     report.addProbe(Probe.APP, start, false);
@@ -54,9 +74,9 @@ class SoakReportTest {
 
   @Test
   void attributesOutagesToActionsByTime() {
-    report.addAction("partition", 0, 100);
-    report.addAction("backup", 100, 200);
-    report.addAction("partition", 200, 300);
+    report.addAction("partition", SoakReport.STALL, 0, 100);
+    report.addAction("backup", SoakReport.STALL, 100, 200);
+    report.addAction("partition", SoakReport.STALL, 200, 300);
     outage(70, 110);
     outage(210, 230);
     assertEquals(new Availability(75, 30), report.availability("partition", Probe.APP));

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts three projects with docker compose, as their owner would have: compose-host.sh REGISTRY/
+# Starts two more projects with docker compose, as their owner would have: compose-host.sh REGISTRY/
 set -eu
 registry=$1
 for image in postgres:17 miniflux/miniflux:2.2.6 mariadb:11.8; do
@@ -7,48 +7,7 @@ for image in postgres:17 miniflux/miniflux:2.2.6 mariadb:11.8; do
   docker push --quiet "$registry$image"
 done
 
-mkdir -p /home/pi/gitea/data /home/pi/gitea/config /home/pi/miniflux /home/pi/notes /srv/notes
-cd /home/pi/gitea
-cat > docker-compose.yml <<'END'
-services:
-  server:
-    image: gitea/gitea:1.25.5-rootless
-    container_name: gitea
-    command: web
-    restart: always
-    volumes:
-      - ./data:/var/lib/gitea
-      - ./config:/etc/gitea
-      - /etc/timezone:/etc/timezone:ro
-    ports: ["3000:3000"]
-END
-cat > config/app.ini <<'END'
-RUN_USER = git
-[database]
-DB_TYPE = sqlite3
-SQLITE_JOURNAL_MODE = PERSIST
-SQLITE_TIMEOUT = 30000
-[security]
-INSTALL_LOCK = true
-[api]
-MAX_RESPONSE_ITEMS = 100000
-[queue]
-TYPE = channel
-[indexer]
-ISSUE_INDEXER_TYPE = db
-[log]
-LEVEL = Warn
-END
-mkdir data/git
-chown -R 1000:1000 data config
-docker compose run --rm server migrate
-docker compose run --rm server admin user create --admin --username anna --password secret-4711 \
-  --email anna@example.invalid --must-change-password=false
-docker compose run --rm server admin user generate-access-token --username anna --scopes all --raw | tail -1 > /root/token
-head -c 1G /dev/urandom > data/large
-echo old > data/first; ln data/first data/second
-docker compose up --detach
-
+mkdir -p /home/pi/miniflux /home/pi/notes /srv/notes
 cd /home/pi/miniflux
 printf 'REGISTRY=%s\nDB_PASSWORD=secret-0815\n' "$registry" > .env
 printf secret-0815 > db-password

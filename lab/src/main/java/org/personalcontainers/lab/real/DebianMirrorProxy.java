@@ -1,4 +1,4 @@
-package org.personalcontainers.lab.ansible;
+package org.personalcontainers.lab.real;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -12,9 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import org.personalcontainers.lab.real.DebianMirror;
-import org.personalcontainers.lab.real.HostCommand;
-import org.personalcontainers.lab.real.RealNode;
 
 /**
  * Serves Debian packages to lab nodes, which cannot reach a mirror. Downloads them with the host's
