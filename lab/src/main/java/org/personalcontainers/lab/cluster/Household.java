@@ -47,7 +47,6 @@ public final class Household {
       pcctl cluster show -o yaml | sed -E '/^  (ui|domain):/d; s/^ingress:/&\\n  domain: lab.test\\n  ui: public/' |
         pcctl cluster apply --yes --file -
       pcctl user add ben --role guest
-      pcctl user update ben --app wiki
       echo a-long-password | pcctl user passwd ben --password-stdin
       """;
 
@@ -98,6 +97,7 @@ public final class Household {
       String key = first.shell("pcctl source ls -o json | jq -r '.sources[0].publicKey'");
       server.output("sh", "-c", "echo \"$0\" >> /root/.ssh/authorized_keys", key);
       LabStack.pcctl(lab, "source sync home");
+      LabStack.pcctl(lab, "user update ben --app wiki");
     }
     Await.until(
         Duration.ofMinutes(1), Duration.ofSeconds(3), "the login", () -> browse(LOG_IN).ok());

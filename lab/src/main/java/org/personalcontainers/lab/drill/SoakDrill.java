@@ -50,8 +50,7 @@ import org.personalcontainers.lab.real.RealNode;
  * @param selected the actions to run in this order; empty for random ones
  */
 record SoakDrill(Optional<Duration> duration, List<String> selected) implements Drill {
-  /** After a full brick, Gluster starts the heal only within ten minutes. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
@@ -266,7 +265,7 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
                   budget(fault),
                   choices ->
                       new DatabaseFault.Injector(context, databases, choices).inject(fault)));
-        } else if (context.fullOrShort(true, false)) {
+        } else {
           faults.add(
               new Action(fault.toString(), budget(fault), choices -> fillBrick(pick(choices))));
         }
