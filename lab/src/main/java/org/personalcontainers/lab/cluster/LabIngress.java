@@ -10,6 +10,7 @@ import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabHome;
+import org.personalcontainers.lab.real.Parallel;
 import org.personalcontainers.lab.real.ProgressReporter;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -21,6 +22,12 @@ import org.personalcontainers.lab.real.RealNode;
 public final class LabIngress {
   public static final String DOMAIN = "podinfo.lab.test";
   public static final String PODINFO = "stefanprodan/podinfo:6.9.2";
+
+  /**
+   * A setting of the core stack. With the default pool, each start of the ingress takes 10 to 40 s.
+   * The demo, the guides, the soak and the test of the isolation keep the default.
+   */
+  public static final String SMALL_POOL = "APP_NETWORKS=6";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
@@ -34,7 +41,7 @@ public final class LabIngress {
   public void load(ProgressReporter progress) {
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), progress);
     List<Path> images = List.of(store.archive("traefik"), store.archive("stefanprodan/podinfo"));
-    lab.nodes().forEach(node -> images.forEach(node::load));
+    Parallel.forEach(lab.nodes(), node -> images.forEach(node::load));
   }
 
   /** Loads only {@link #PODINFO}. */
@@ -58,7 +65,7 @@ public final class LabIngress {
 
   /** Deploys the core stack. The options are passed to {@code pcctl stack deploy}. */
   public void deployCore(RealNode node, String... options) {
-    run(node, concat(List.of("pcctl", "stack", "deploy", "core"), options));
+    run(node, concat(List.of("pcctl", "stack", "deploy", "core", "--set", SMALL_POOL), options));
   }
 
   /** Replaces the app, and resets the options that are omitted. */

@@ -38,7 +38,7 @@ public final class RequestStream implements AutoCloseable {
 
   public RequestStream(RealLab lab) {
     this.lab = lab;
-    this.address = deploy(lab);
+    this.address = deploy(lab, "--set=" + LabIngress.SMALL_POOL);
     awaitAnswer();
     this.client =
         PeriodicTask.every(Duration.ofMillis(250), "request the app", failures::add, this::probe);
@@ -49,10 +49,13 @@ public final class RequestStream implements AutoCloseable {
   }
 
   /** Deploys the ingress, the floating address and the app. Returns the address. */
-  public static String deploy(RealLab lab) {
+  public static String deploy(RealLab lab, String... ingressOptions) {
     String address = address(lab);
     LabStack.loadImages(lab, "traefik", DatabaseStack.SQLITE_IMAGE);
-    LabStack.pcctl(lab, "stack deploy core --yes --set DOMAIN=lab.test");
+    LabStack.pcctl(
+        lab,
+        ("stack deploy core --yes --set DOMAIN=lab.test " + String.join(" ", ingressOptions))
+            .strip());
     LabStack.pcctl(lab, "cluster vip " + address + " --yes");
     new LabStack(lab, "web").deploy(COMPOSE);
     return address;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
+import org.personalcontainers.lab.cluster.LabIngress;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.LabHome;
@@ -31,7 +32,7 @@ public record CatalogueCluster(RealLab lab) {
     CatalogueCluster cluster = bootstrap(lab);
     cluster.load("traefik");
     if (!cluster.first().run("pcctl", "stack", "show", "core").ok()) {
-      cluster.deploy("core");
+      cluster.deploy("core", LabIngress.SMALL_POOL);
     }
     return cluster;
   }

@@ -40,7 +40,7 @@ final class BackupCluster {
     ClusterHealthCheck.await(lab, TIMEOUT);
     CounterApp.loadImages(lab);
     first().shell("printf " + CounterApp.PASSWORD + " | pcctl secret set counter-password");
-    pcctl("stack deploy core --yes --set DOMAIN=lab.test");
+    pcctl("stack deploy core --yes --set DOMAIN=lab.test --set " + LabIngress.SMALL_POOL);
     for (CounterApp app : apps) {
       new LabStack(lab, app.toString()).deploy(app.compose());
       setNote(app, "first");

@@ -194,7 +194,7 @@ class FloatingAddressOnNodesTest {
   @Test
   @Order(2)
   void servesAppsAndOpensNoInternalPort() {
-    pcctl("stack deploy core --yes --set DOMAIN=lab.test");
+    pcctl("stack deploy core --yes --set DOMAIN=lab.test --set " + LabIngress.SMALL_POOL);
     new LabStack(lab, "web").deploy(WEB);
     first().shell("printf " + CounterApp.PASSWORD + " | pcctl secret set counter-password");
     new LabStack(lab, APP.toString())

@@ -113,7 +113,7 @@ class ImportOnNodesTest {
   private void startCluster() {
     CatalogueCluster cluster = CatalogueCluster.bootstrap(lab);
     cluster.load("traefik");
-    cluster.deploy("core");
+    cluster.deploy("core", LabIngress.SMALL_POOL);
   }
 
   private void startComposeHost() {

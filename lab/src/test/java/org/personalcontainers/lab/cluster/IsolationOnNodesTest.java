@@ -52,7 +52,8 @@ class IsolationOnNodesTest {
     cluster = CatalogueCluster.bootstrap(lab);
     LabIngress ingress = new LabIngress(lab);
     ingress.loadIfMissing(System.out::println);
-    ingress.deploy(cluster.first());
+    cluster.deploy("core");
+    ingress.deployApp(cluster.first());
     lab.nodes().forEach(ingress::awaitServing);
   }
 

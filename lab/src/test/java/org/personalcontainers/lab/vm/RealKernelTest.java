@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;
+import org.personalcontainers.lab.cluster.LabIngress;
 import org.personalcontainers.lab.drill.HealthProbe;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
@@ -176,7 +177,7 @@ class RealKernelTest {
   void servesInternalAppThroughKernelWireGuard() throws IOException {
     cluster.addToSpec("ingress", "internal: {address: " + TUNNEL_ADDRESS + "}");
     cluster.load("traefik", "linuxserver/wireguard");
-    cluster.deploy("core");
+    cluster.deploy("core", LabIngress.SMALL_POOL);
     deploy(
         "private",
         """
