@@ -2,7 +2,10 @@
 # ShardsTest checks that every drill and every test class with the tag e2e is listed once.
 #
 # An entry is a test class or a "./pcctl lab" command. Drills run with --short.
-# Consecutive drills with "--lab shared" use one three-node cluster, which is replaced after a failure.
+#
+# lab=NAME    Consecutive entries with the same name use one cluster, which is replaced after a failure.
+#             Each must also pass alone. A test that damages the cluster comes last.
+# disks=slow  Syncs reach the host's disk, as in any other lab. Without this, they are ten times faster.
 
 cluster:
   - SmokeTest
@@ -11,7 +14,6 @@ cluster:
   - CommandLineOnNodesTest
   - ConcurrentBootstrapOnNodesTest
   - LayoutsOnNodesTest
-  - RefusalsOnNodesTest
   - WorkersOnNodesTest
 
 contracts:
@@ -25,15 +27,16 @@ contracts:
   - RealZoneContractTest
 
 stacks:
-  - AppUpdateOnNodesTest
+  - RefusalsOnNodesTest lab=one
+  - InvalidStacksOnNodesTest lab=one
+  - StackOperationsOnNodesTest lab=one
+  - StackFilesOnOneNodeTest lab=one
+  - AppUpdateOnNodesTest lab=one
+  - StacksOnNodesTest lab=three
+  - StackFilesOnNodesTest lab=three
+  - HealthGateOnNodesTest lab=three
+  - StartOrderOnNodesTest lab=three
   - ExecOnNodesTest
-  - HealthGateOnNodesTest
-  - InvalidStacksOnNodesTest
-  - StackFilesOnNodesTest
-  - StackFilesOnOneNodeTest
-  - StackOperationsOnNodesTest
-  - StacksOnNodesTest
-  - StartOrderOnNodesTest
 
 apps:
   - ComposeNetworkingOnNodesTest
@@ -44,14 +47,13 @@ apps:
   - ThreePisTest
 
 tutorial:
-  - DemoTest
+  - DemoTest disks=slow
   - NodesGuideTest
-  - TutorialTest
+  - TutorialTest disks=slow
 
 ingress:
   - CertificatesOnNodesTest
   - IngressOnNodesTest
-  - IngressSecurityOnNodesTest
   - WildcardsOnNodesTest
 
 isolation-login-git:
@@ -63,10 +65,9 @@ catalogue:
   - HaproxyOnNodesTest
   - InternalIngressOnNodesTest
   - PiholeOnNodesTest
-  - PostgresOnNodesTest
-  - PrivateRegistryOnNodesTest
-  - VerdaccioOnNodesTest
   - WireguardOnNodesTest
+  - PostgresOnNodesTest lab=one
+  - VerdaccioOnNodesTest lab=one
 
 devices-and-lan:
   - DevicesOnNodesTest
@@ -76,22 +77,24 @@ catalogue-apps:
   - CatalogueAppsTest
 
 monitoring:
-  - InfluxdbOnNodesTest
-  - LoggingOnNodesTest
+  - InfluxdbOnNodesTest lab=two
+  - NetdataOnNodesTest lab=two
+  - LoggingOnNodesTest lab=two
+  - PrivateRegistryOnNodesTest lab=two
   - MonitoringOnNodesTest
-  - NetdataOnNodesTest
   - TracingOnNodesTest
 
 diagnostics:
-  - AlertsOnNodesTest
-  - DoctorOnNodesTest
   - HostChecksOnNodeTest
-  - TopOnNodesTest
+  - AlertsOnNodesTest lab=alerts
+  - TopOnNodesTest lab=alerts
   - drill health
 
 security:
+  - DoctorOnNodesTest lab=ingress
+  - IngressSecurityOnNodesTest lab=ingress
+  - HostSecurityOnNodesTest lab=ingress
   - DeployerOnNodesTest
-  - HostSecurityOnNodesTest
   - OpenApiOnNodeTest
   - UsersOnNodesTest
   - drill hostile
@@ -124,7 +127,7 @@ lab:
   - NineNodesTest
   - NodeDisksTest
   - OrphanedLabsTest
-  - PowerCutTest
+  - PowerCutTest disks=slow
   - ReferenceScriptBootstrapTest
 
 vm:
@@ -139,13 +142,11 @@ block-devices:
   - VolumeMoveOnNodesTest
 
 block-volumes-vm:
-  - BlockVolumeOnVmTest
+  - BlockVolumeOnVmTest lab=vm
+  - BlockVolumeMemoryOnVmTest lab=vm
 
 shares-vm:
   - SharesOnVmTest
-
-block-volumes-memory:
-  - BlockVolumeMemoryOnVmTest
 
 backups:
   - BackupsOnNodesTest
@@ -183,52 +184,48 @@ own-code:
   - OwnCodeOnNodesTest
 
 drills-restarts:
-  - drill kill-processes --lab shared
-  - drill reboot --lab shared
-  - drill power-cut --lab shared
-  - drill manual-changes --lab shared
-  - drill late-disk --lab shared
-  - drill slow-clock --lab shared
-  - drill cut --lab shared
-  - drill cold-start --lab shared
+  - drill kill-processes lab=three
+  - drill reboot lab=three
+  - drill power-cut lab=three
+  - drill manual-changes lab=three
+  - drill late-disk lab=three
+  - drill slow-clock lab=three
+  - drill cut lab=three
+  - drill cold-start lab=three
 
 drills-managers:
-  - drill wiped-node --lab shared
-  - drill new-system-disk --lab shared
-  - drill leader-cut --lab shared
-  - drill leader-frozen --lab shared
-  - drill lost-manager --lab shared
+  - drill wiped-node lab=three
+  - drill new-system-disk lab=three
+  - drill leader-cut lab=three
+  - drill leader-frozen lab=three
+  - drill lost-manager lab=three
   # These two leave a fourth node behind.
-  - drill old-system-disk --lab shared
-  - drill removed-node --lab shared
+  - drill old-system-disk lab=three
+  - drill removed-node lab=three
   - drill only-manager
 
 drills-storage:
-  - drill split-brain --lab shared
-  - drill delete-volume --lab shared
-  - drill storage-tls --lab shared
-  - drill move-brick
+  - drill split-brain lab=three
+  - drill delete-volume lab=three
+  - drill storage-tls lab=three
+  - drill move-brick lab=three
   - drill grow
-  - drill grow-power-cut
+  - drill grow-power-cut disks=slow
 
 drills-databases:
-  - drill database-failover
+  - drill database-failover disks=slow
 
 drills-recovery:
-  - drill lost-raft-logs
-  - drill replace-node
+  - drill lost-raft-logs lab=three
+  - drill replace-node lab=three
   - drill lost-quorum
   - drill readmit-lost
 
 drills-load:
-  - drill healthy-load
-  - drill busy-hour --lab shared
-  - drill busy-heal --lab shared
+  - drill healthy-load lab=three disks=slow
+  - drill busy-heal lab=three disks=slow
   - drill adopt
-  - drill killed-bootstrap
-
-soak:
-  - drill soak
+  - drill killed-bootstrap disks=slow
 
 simulator:
   - sim --seeds 10000
@@ -236,3 +233,6 @@ simulator:
 # Not a shard. These run only when they are named.
 by-name:
   - Arm64Test
+  # Only their full length adds a check to those of healthy-load and the other drills.
+  - drill busy-hour disks=slow
+  - drill soak disks=slow

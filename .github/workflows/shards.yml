@@ -37,7 +37,6 @@ jobs:
           - block-devices
           - block-volumes-vm
           - shares-vm
-          - block-volumes-memory
           - backups
           - interrupted-backup
           - restores
@@ -55,7 +54,6 @@ jobs:
           - drills-databases
           - drills-recovery
           - drills-load
-          - soak
           - simulator
     runs-on: ubuntu-24.04
     # Each job also builds the packages and the images that its tests need.

@@ -57,7 +57,7 @@ final class BusyHourDrill implements Drill {
     node.output("systemd-run", "-q", "--collect", "--unit", unit, "sh", "-c", script);
   }
 
-  private static void verify(DrillContext context, RealNode node) {
+  static void verify(DrillContext context, RealNode node) {
     UNITS.forEach(unit -> node.output("systemctl", "is-active", unit));
     long downEvents = countEvents(node, "\"state.new\":\"down\"");
     context.log(

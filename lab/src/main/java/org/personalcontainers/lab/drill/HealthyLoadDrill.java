@@ -45,6 +45,7 @@ final class HealthyLoadDrill implements Drill {
     try {
       nodes.forEach(BusyHourDrill::startLoad);
       problems.addAll(pollStatus(context));
+      nodes.forEach(node -> BusyHourDrill.verify(context, node));
     } finally {
       writer.stop();
       context.log(requests.stop().toString());

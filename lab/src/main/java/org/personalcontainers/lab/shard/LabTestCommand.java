@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
       "  ./pcctl lab test                     run all shards",
       "  ./pcctl lab test stacks ingress      run two shards",
       "  ./pcctl lab test SmokeTest reboot    run one class and one drill",
+      "  ./pcctl lab test --since main        run the tests that your changes affect",
       "  ./pcctl lab test ls                  show the results of all shards",
       "  ./pcctl lab test ls stacks           show the result of each test in a shard"
     })
@@ -57,15 +58,32 @@ public final class LabTestCommand implements Callable<Integer> {
   @Option(names = "--force", description = "Also run the tests that have passed.")
   private boolean force;
 
+  @Option(
+      names = "--since",
+      paramLabel = "COMMIT",
+      description = "Select only the tests that the changes since this commit or branch affect.")
+  private Optional<String> since = Optional.empty();
+
   @Override
   public Integer call() throws InterruptedException {
     boolean list = !names.isEmpty() && names.getFirst().equals("ls");
     List<String> selection = names.subList(list ? 1 : 0, names.size());
     List<Shard> shards = select(Shard.load(), selection);
+    if (since.isPresent()) {
+      shards =
+          AffectedTests.load()
+              .select(shards, AffectedTests.changedSince(since.get()), System.out::println);
+      if (shards.isEmpty()) {
+        System.out.println("The changes affect none of these tests.");
+        return 0;
+      }
+    }
     ShardResults results =
         new ShardResults(LabHome.fromEnvironment().root().resolve("test-results"), commit());
     boolean passed = list || run(shards, results);
-    results.table(shards, list && !selection.isEmpty()).forEach(System.out::println);
+    results
+        .table(shards, list && (since.isPresent() || !selection.isEmpty()))
+        .forEach(System.out::println);
     return passed ? 0 : 1;
   }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.personalcontainers.lab.real.Checkout;
 import org.personalcontainers.lab.real.HostFiles;
 import org.personalcontainers.lab.real.LabException;
@@ -20,7 +21,7 @@ import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.SlowStepLog;
 import org.personalcontainers.lab.shard.Shard.Entry;
 
-/** Runs each entry of one shard in its own JVM, and owns the lab that its drills share. */
+/** Runs each entry of one shard in its own JVM, and owns the lab that they share. */
 final class ShardRunner implements AutoCloseable {
   /** The first run of a test may have to compile its images. */
   private static final Duration TIMEOUT = Duration.ofMinutes(90);
@@ -30,15 +31,17 @@ final class ShardRunner implements AutoCloseable {
           LabHome.fromEnvironment(),
           new LabName("shard-" + ProcessHandle.current().pid()),
           _ -> {});
-  private boolean sharedLabCreated;
+  private Optional<String> sharedBy = Optional.empty();
 
   /** Returns whether the entry passed. */
   boolean run(Entry entry, Path log) throws InterruptedException {
     try {
-      if (!entry.usesSharedLab()) {
+      if (!entry.sharedLab().equals(sharedBy)) {
         removeSharedLab();
-      } else if (!sharedLabCreated) {
-        createSharedLab(log);
+        sharedBy = entry.sharedLab();
+        if (sharedBy.isPresent()) {
+          createSharedLab(entry, log);
+        }
       }
       if (execute(entry, log)) {
         return true;
@@ -72,6 +75,12 @@ final class ShardRunner implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-D" + SlowStepLog.PROPERTY + "=true");
+    command.add("-D" + RealLab.FAST_DISKS + "=" + !entry.needsSlowDisks());
+    entry.sharedLab().ifPresent(_ -> command.add("-Dlab.shared=" + sharedLab.name()));
+    if (entry.isClass() || entry.isDrill()) {
+      // These only wait for the nodes, which need the CPU time more than the optimizing compiler.
+      command.add("-XX:TieredStopAtLevel=1");
+    }
     command.addAll(
         List.of("-ea", "-XX:+UseSerialGC", "-Xmx1g", "--enable-native-access=ALL-UNNAMED", "-cp"));
     if (entry.isClass()) {
@@ -92,26 +101,25 @@ final class ShardRunner implements AutoCloseable {
     }
     command.addAll(
         List.of(System.getProperty("java.class.path"), "org.personalcontainers.lab.Lab"));
-    for (String word : entry.words()) {
-      command.add(word.equals(Entry.SHARED_LAB) ? sharedLab.name().value() : word);
-    }
+    command.addAll(entry.arguments());
+    entry.sharedLab().ifPresent(_ -> command.addAll(List.of("--lab", sharedLab.name().value())));
     if (entry.isDrill()) {
       command.add("--short");
     }
     return command;
   }
 
-  private void createSharedLab(Path log) throws IOException, InterruptedException {
+  /** A test class creates its nodes itself. A drill expects a cluster. */
+  private void createSharedLab(Entry first, Path log) throws IOException, InterruptedException {
     sharedLab.bindToCurrentProcess();
-    sharedLabCreated = true;
-    if (!execute(new Entry(List.of("up", "--lab", Entry.SHARED_LAB)), log)) {
+    if (first.isDrill() && !execute(first.withArguments("up"), log)) {
       throw new LabException("cannot create the shared lab; see the output above");
     }
   }
 
   private void removeSharedLab() {
-    if (sharedLabCreated) {
-      sharedLabCreated = false;
+    if (sharedBy.isPresent()) {
+      sharedBy = Optional.empty();
       sharedLab.down();
     }
   }

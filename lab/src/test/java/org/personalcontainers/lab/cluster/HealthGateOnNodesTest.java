@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealLab;
@@ -40,12 +41,7 @@ class HealthGateOnNodesTest {
     cluster = lab;
     ingress = new LabIngress(lab);
     ingress.load(System.out::println);
-    LabBootstrapper bootstrapper = new LabBootstrapper(lab);
-    bootstrapper.writeJoinFiles();
-    bootstrapper.awaitJoinRequests();
-    pi1 = lab.node("pi1");
-    CommandResult result = pi1.runWithin(TIMEOUT, "pcctl", "cluster", "bootstrap", "--yes");
-    assertTrue(result.ok(), result.toString());
+    pi1 = CatalogueCluster.bootstrap(lab).first();
     ingress.deploy(pi1, "--health", "/healthz");
   }
 
@@ -75,34 +71,25 @@ class HealthGateOnNodesTest {
 
   @Test
   @Order(1)
-  void rollsBackAfterCliIsKilled() {
+  void rollsBackAfterCliIsKilledAndAllManagersRestart() {
     pi1.shell("systemd-run --unit=unhealthy-update " + UNHEALTHY_UPDATE);
     awaitUpdateAccepted();
     pi1.shell("systemctl kill --signal=KILL unhealthy-update");
+
+    cluster.nodes().forEach(node -> node.shell("systemctl stop personal-containers-manager"));
+    cluster.nodes().forEach(node -> node.shell("systemctl start personal-containers-manager"));
 
     awaitRollbacks(1);
   }
 
   @Test
   @Order(2)
-  void rollsBackAfterAllManagersRestart() {
-    CommandResult result = RetryingCli.run(pi1, "sh", "-c", UNHEALTHY_UPDATE + " --no-wait");
-    assertTrue(result.ok(), result.toString());
-    awaitUpdateAccepted();
-    cluster.nodes().forEach(node -> node.shell("systemctl stop personal-containers-manager"));
-    cluster.nodes().forEach(node -> node.shell("systemctl start personal-containers-manager"));
-
-    awaitRollbacks(2);
-  }
-
-  @Test
-  @Order(3)
   void waitingCliReportsRollback() {
     CommandResult result = RetryingCli.run(pi1, "sh", "-c", UNHEALTHY_UPDATE);
 
     assertEquals(1, result.exitCode(), result.toString());
     assertTrue(result.err().contains("the update failed and was rolled back"), result.toString());
     assertTrue(result.err().contains(REASON), result.toString());
-    awaitRollbacks(3);
+    awaitRollbacks(2);
   }
 }

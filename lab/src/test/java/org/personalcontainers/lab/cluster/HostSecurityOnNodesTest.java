@@ -60,7 +60,7 @@ class HostSecurityOnNodesTest {
     pi2 = lab.node("pi2");
     pi3 = lab.node("pi3");
     LabIngress ingress = new LabIngress(lab);
-    ingress.load(System.out::println);
+    ingress.loadIfMissing(System.out::println);
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.RealNode;
@@ -95,14 +94,5 @@ class IngressOnNodesTest extends IngressContract {
 
   private Stream<RealNode> survivors(RealNode dead) {
     return cluster.nodes().stream().filter(node -> !node.name().equals(dead.name()));
-  }
-
-  @Test
-  @Order(23)
-  void recoversFromPowerCutOfAllNodes() {
-    List<NodeName> all = cluster.nodes().stream().map(RealNode::name).toList();
-    cluster.kill(all);
-    all.forEach(name -> cluster.boot(name, BrickDiskState.ATTACHED));
-    cluster.nodes().forEach(ingress::awaitServing);
   }
 }

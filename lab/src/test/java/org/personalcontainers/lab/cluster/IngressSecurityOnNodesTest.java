@@ -41,7 +41,7 @@ class IngressSecurityOnNodesTest {
     cluster = lab;
     pi1 = lab.node("pi1");
     LabIngress ingress = new LabIngress(lab);
-    ingress.load(System.out::println);
+    ingress.loadIfMissing(System.out::println);
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.bootstrap();

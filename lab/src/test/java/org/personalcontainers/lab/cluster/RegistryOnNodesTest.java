@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.Parallel;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
@@ -206,20 +207,19 @@ class RegistryOnNodesTest {
   @Order(5)
   void pullErrorsNameTheirCause() {
     push("web:mainframe", "exit 1", "--platform linux/s390x");
-    Map.of(
-            registry + "/web:missing",
-            "the tag or digest does not exist",
-            registry + "/web:mainframe",
-            "wrong architecture",
-            "127.0.0.1:1/web:1",
-            "network error")
-        .forEach(
-            (image, cause) -> {
-              CommandResult result = deploy("broken", "image: " + image);
-              assertFalse(result.ok(), result.text());
-              awaitOutput(cause, "pcctl", "stack", "ps", "broken");
-              assertTrue(RetryingCli.run(pi1, "pcctl", "stack", "rm", "broken", "--yes").ok());
-            });
+    record Broken(String stack, String image, String cause) {}
+    // In parallel, so that the timeouts overlap.
+    Parallel.forEach(
+        List.of(
+            new Broken("missing", registry + "/web:missing", "the tag or digest does not exist"),
+            new Broken("mainframe", registry + "/web:mainframe", "wrong architecture"),
+            new Broken("unreachable", "127.0.0.1:1/web:1", "network error")),
+        broken -> {
+          CommandResult result = deploy(broken.stack(), "image: " + broken.image());
+          assertFalse(result.ok(), result.text());
+          awaitOutput(broken.cause(), "pcctl", "stack", "ps", broken.stack());
+          assertTrue(RetryingCli.run(pi1, "pcctl", "stack", "rm", broken.stack(), "--yes").ok());
+        });
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealLab;
@@ -70,12 +71,7 @@ class StackFilesOnNodesTest {
   @BeforeAll
   void bootstrap(RealLab lab) {
     cluster = lab;
-    LabBootstrapper bootstrapper = new LabBootstrapper(lab);
-    bootstrapper.writeJoinFiles();
-    bootstrapper.awaitJoinRequests();
-    CommandResult result =
-        lab.node("pi1").runWithin(TIMEOUT, "pcctl", "cluster", "bootstrap", "--yes");
-    assertTrue(result.ok(), result.text());
+    CatalogueCluster.bootstrap(lab);
     lab.nodes().forEach(node -> node.shell(StacksOnNodesTest.IMPORT_IMAGE));
   }
 

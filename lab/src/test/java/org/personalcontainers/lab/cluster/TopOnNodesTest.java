@@ -12,6 +12,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.core.api.monitoring.ClusterUsage;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealLab;
@@ -47,10 +48,7 @@ class TopOnNodesTest {
   @BeforeAll
   void deployBusyService(RealLab lab) {
     nodes = lab.nodes();
-    LabBootstrapper bootstrapper = new LabBootstrapper(lab);
-    bootstrapper.writeJoinFiles();
-    bootstrapper.awaitJoinRequests();
-    lab.node("pi1").outputWithin(TIMEOUT, "pcctl", "cluster", "bootstrap", "--yes");
+    CatalogueCluster.bootstrap(lab);
     nodes.forEach(node -> node.shell(StacksOnNodesTest.IMPORT_IMAGE));
     CommandResult deployed = RetryingCli.run(lab.node("pi1"), "sh", "-c", DEPLOY);
     assertTrue(deployed.ok(), deployed.toString());

@@ -31,7 +31,7 @@ class WildcardsOnNodesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** Renewal starts with a third of this left, which is enough on a busy machine. */
-  private static final Duration VALIDITY = Duration.ofMinutes(4);
+  private static final Duration VALIDITY = Duration.ofMinutes(2);
 
   private static final String WILDCARD = "*." + KnotServer.ZONE;
   private static final String CHALLENGE_NAME = "_acme-challenge." + KnotServer.ZONE;

@@ -23,6 +23,10 @@ final class RealNodesExtension implements BeforeAllCallback, ParameterResolver {
       return;
     }
     RealNodes settings = context.getRequiredTestClass().getAnnotation(RealNodes.class);
+    if (sharedLab().isPresent()) {
+      sharedLab().orElseThrow().up(layout(settings));
+      return;
+    }
     RealLab lab = RealLab.of(LabHome.fromEnvironment(), uniqueName(), System.out::println);
     lab.bindToCurrentProcess();
     context.getStore(NAMESPACE).put(RealLab.class, lab);
@@ -54,12 +58,23 @@ final class RealNodesExtension implements BeforeAllCallback, ParameterResolver {
   @Override
   public RealLab resolveParameter(ParameterContext parameter, ExtensionContext context) {
     RealLab own = context.getStore(NAMESPACE).get(RealLab.class, RealLab.class);
-    return runningLab().orElseGet(() -> Objects.requireNonNull(own, "the lab of this class"));
+    return runningLab()
+        .or(RealNodesExtension::sharedLab)
+        .orElseGet(() -> Objects.requireNonNull(own, "the lab of this class"));
   }
 
   /** Returns the lab that -Dlab=NAME selects. It is neither created nor removed. */
   private static Optional<RealLab> runningLab() {
-    return Optional.ofNullable(System.getProperty("lab"))
+    return labOf("lab");
+  }
+
+  /** Returns the lab that the shard's runner owns. It can have the cluster of an earlier class. */
+  private static Optional<RealLab> sharedLab() {
+    return labOf("lab.shared");
+  }
+
+  private static Optional<RealLab> labOf(String property) {
+    return Optional.ofNullable(System.getProperty(property))
         .map(name -> RealLab.of(LabHome.fromEnvironment(), new LabName(name), System.out::println));
   }
 

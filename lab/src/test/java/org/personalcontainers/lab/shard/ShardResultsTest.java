@@ -14,7 +14,7 @@ import org.personalcontainers.lab.shard.ShardResults.Result;
 
 class ShardResultsTest {
   private static final Shard SHARD =
-      Shard.of("cluster", List.of("SmokeTest", "drill reboot --lab shared", "drill cut"));
+      Shard.of("cluster", List.of("SmokeTest", "drill reboot lab=three", "drill cut"));
   private static final Entry SMOKE = SHARD.entries().get(0);
   private static final Entry REBOOT = SHARD.entries().get(1);
 
