@@ -1,9 +1,12 @@
 package org.personalcontainers.manager.monitoring.health;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
@@ -14,6 +17,9 @@ import org.personalcontainers.core.ledger.BrickLocation;
 
 /** Reports damage that Gluster does not heal by itself: split-brain and emptied bricks. */
 final class VolumeDataHealthCheck implements HealthCheck {
+  /** Shorter than the time for which an agent withholds a listing that has just changed. */
+  private static final Duration MAX_REPORT_SPREAD = Duration.ofSeconds(2);
+
   @Override
   public void check(HealthInput input, FindingCollector findings) {
     for (VolumeState volume : VolumeState.all(input)) {
@@ -95,7 +101,20 @@ final class VolumeDataHealthCheck implements HealthCheck {
 
   private static boolean canCompare(VolumeState volume) {
     long listings = volume.brickHealth().filter(brick -> brick.rootEntries().isPresent()).count();
-    return listings >= Math.max(2, volume.bricks().size()) && volume.backlog() == 0;
+    return listings >= Math.max(2, volume.bricks().size())
+        && volume.backlog() == 0
+        && hasSimultaneousReports(volume);
+  }
+
+  /** The last report of an agent that has stopped responding lacks the files created since. */
+  private static boolean hasSimultaneousReports(VolumeState volume) {
+    List<Instant> times =
+        volume.bricks().stream()
+            .flatMap(brick -> Stream.ofNullable(volume.input().nodes().get(brick.node())))
+            .map(HealthInput.NodeReport::requested)
+            .sorted()
+            .toList();
+    return times.getFirst().plus(MAX_REPORT_SPREAD).isAfter(times.getLast());
   }
 
   /**

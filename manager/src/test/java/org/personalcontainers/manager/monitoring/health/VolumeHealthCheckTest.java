@@ -7,6 +7,7 @@ import static org.personalcontainers.manager.monitoring.health.HealthInputs.PI1;
 import static org.personalcontainers.manager.monitoring.health.HealthInputs.PI2;
 import static org.personalcontainers.manager.monitoring.health.HealthInputs.PI3;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -174,6 +175,16 @@ class VolumeHealthCheckTest {
     String message = only(FindingCode.BRICK_EMPTIED, listings(all, List.of("config"), 0)).message();
     assertTrue(message.contains("pi3:" + BRICK) && message.contains("/media"), message);
     assertEquals(List.of(), listings(all, List.of("config"), 1).summary());
+  }
+
+  @Test
+  void olderListingOfUnresponsiveAgentIsNoLoss() {
+    HealthInputs inputs = listings(List.of("config", "new"), List.of("config"), 0);
+    HealthInput input = inputs.build();
+    Instant earlier = input.now().minusSeconds(15);
+    input.nodes().put(PI3, new HealthInput.NodeReport(inputs.health(PI3), earlier, input.now()));
+
+    assertEquals(List.of(), HealthChecks.evaluate(input));
   }
 
   @Test
