@@ -76,8 +76,25 @@ public final class StorageHealthProbe implements Supplier<Optional<Fact<StorageH
           .join();
     }
     return System.nanoTime() - startedAt < MAX_AGE.toNanos()
-        ? previous
+        ? previous.map(fact -> fact.map(StorageHealthProbe::withoutListings))
         : Optional.of(Fact.unknown("a brick disk does not respond"));
+  }
+
+  /** Compared with those of the other bricks, an old listing would look like a loss of files. */
+  private static StorageHealth withoutListings(StorageHealth health) {
+    return new StorageHealth(
+        health.bricks().stream()
+            .map(
+                it ->
+                    new StorageHealth.BrickHealth(
+                        it.volume(),
+                        it.path(),
+                        it.metadataMissing(),
+                        Optional.empty(),
+                        it.backlog(),
+                        it.splitBrain(),
+                        it.databases()))
+            .toList());
   }
 
   private Fact<StorageHealth> probe() {
