@@ -67,6 +67,8 @@ public final class Household {
   private final AtomicLong requests = new AtomicLong(System.currentTimeMillis());
   private final List<String> labels = new CopyOnWriteArrayList<>();
 
+  private volatile boolean lastWriteSucceeded;
+
   /** Starts the server. From now on, the nodes get images only from its registry. */
   public Household(RealLab lab) {
     this.lab = lab;
@@ -163,15 +165,17 @@ public final class Household {
         "request " + giteaLogin + " https://git.lab.test" + ComposeHost.LABELS + queryAndOptions);
   }
 
-  /** Some of these requests write. */
+  /** Some of these requests write. After a failed write, only a write counts as an answer. */
   public boolean giteaAnswers() {
     long number = requests.incrementAndGet();
-    if (number % REQUESTS_PER_WRITE != 0) {
+    if (lastWriteSucceeded && number % REQUESTS_PER_WRITE != 0) {
       return gitea("?limit=1").ok();
     }
     String label = "\"item-" + number + "\"";
-    return gitea(" --json '{\"color\": \"#000000\", \"name\": " + label + "}'").ok()
-        && labels.add(label);
+    lastWriteSucceeded =
+        gitea(" --json '{\"color\": \"#000000\", \"name\": " + label + "}'").ok()
+            && labels.add(label);
+    return lastWriteSucceeded;
   }
 
   /** Throws if Gitea has lost a write, or if the wiki needs no login. Returns a summary. */

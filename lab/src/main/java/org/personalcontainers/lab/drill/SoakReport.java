@@ -22,6 +22,8 @@ final class SoakReport {
   /** The budget for an outage while nothing fails or moves. It allows one request to time out. */
   static final Duration STALL = Duration.ofSeconds(10);
 
+  private static final int MIN_UPTIME_SECONDS = 5;
+
   enum Probe {
     WEB,
     APP,
@@ -123,9 +125,10 @@ final class SoakReport {
     }
     outages.forEach(
         (probe, list) -> {
+          joined(list).forEach(period -> checkBudget(probe, period).ifPresent(failures::add));
           for (Outage outage : list) {
             Period period = outage.period();
-            checkBudget(probe, period).ifPresent(failures::add);
+
             var status = healthy.ceilingEntry(period.start() + LASTING_SECONDS);
             if (status != null && status.getKey() <= outage.lastFailure()) {
               failures.add(
@@ -147,6 +150,18 @@ final class SoakReport {
                   }
                 }));
     return failures;
+  }
+
+  /** An app that answers only now and then is not back yet. */
+  private static List<Period> joined(List<Outage> outages) {
+    List<Period> periods = new ArrayList<>();
+    for (Outage outage : outages) {
+      Period next = outage.period();
+      boolean continues =
+          !periods.isEmpty() && next.start() - periods.getLast().end() < MIN_UPTIME_SECONDS;
+      periods.add(continues ? new Period(periods.removeLast().start(), next.end()) : next);
+    }
+    return periods;
   }
 
   /** An outage belongs to the action during which most of it happened. */

@@ -28,9 +28,18 @@ class SoakReportTest {
     outage(700, 710);
     assertEquals(List.of(), report.failures());
 
-    outage(500, 561);
+    report.addAction("partition", Duration.ofMinutes(1), 720, 790);
+    outage(720, 781);
     outage(800, 811);
     assertEquals(2, report.failures().size());
+  }
+
+  @Test
+  void singleResponseDoesNotEndOutage() {
+    report.addHealthyStatus("pi1", 0);
+    outage(700, 706);
+    outage(707, 713);
+    assertEquals(1, report.failures().size());
   }
 
   private void outage(int start, int end) {
