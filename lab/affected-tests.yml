@@ -1,5 +1,5 @@
 # The shards and tests that "./pcctl lab test --since COMMIT" selects for a changed file.
-# The first pattern that matches applies. A test class selects itself.
+# The first pattern that matches applies. A test class also selects itself.
 # A file that matches no pattern selects everything, so list only code that few tests depend on.
 
 # Documents that tests run
@@ -19,13 +19,16 @@ stacks/wireguard/**: [WireguardOnNodesTest, RealKernelTest]
 "{**.md,docs/**,.ci/**,lab/*.yml}": []
 
 # Tests and the lab
+"**/StacksOnNodesTest.java": [stacks, BootstrapOnNodesTest, ComposeNetworkingOnNodesTest, TopOnNodesTest]
+"**/StackFilesOnNodesTest.java": [StackFilesOnOneNodeTest]
+"**/CommandLineOnNodesTest.java": [ExecOnNodesTest, StackCopyOnNodesTest, UsersOnNodesTest]
 "**/src/test/**Test.java": []
 "{agent,cli,core,manager,storage-gluster,transport}/src/test/**": []
 lab/src/**/lab/{architecture,shard,join}/**: []
 lab/src/**/lab/sim/**: [simulator]
 lab/{bench,src/**/lab/bench}/**: [ReferenceScriptBootstrapTest]
 lab/src/test/**/lab/contract/**: [contracts, RealBlockDevicesContractTest]
-lab/src/main/**/{Soak*,Household,RegistryMirror,ConfiguredCluster}.java: [soak]
+lab/src/main/**/{Soak*,Household,ConfiguredCluster}.java: [soak]
 lab/src/main/**/lab/security/**: [hostile, spoofed-address]
 lab/src/main/**/*Drill.java:
   [drills-restarts, drills-managers, drills-storage, drills-databases, drills-recovery, drills-load,

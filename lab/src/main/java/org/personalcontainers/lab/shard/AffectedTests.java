@@ -36,13 +36,18 @@ record AffectedTests(Map<String, List<String>> rules) {
     List<Shard> all = Shard.load();
     Set<String> names = new HashSet<>();
     for (String file : files) {
-      Optional<List<String>> affected = testClass(all, file).or(() -> firstMatch(file));
+      Optional<List<String>> affected = firstMatch(file);
       if (affected.isEmpty()) {
         log.report(file + " affects every test.");
         return candidates;
       }
       names.addAll(affected.get());
+      testClass(all, file).ifPresent(names::add);
     }
+    all.stream()
+        .filter(shard -> !shard.runsByDefault())
+        .flatMap(shard -> shard.retain(names).entries().stream())
+        .forEach(entry -> log.report(entry.name() + " is affected, and runs only if you name it."));
     // A candidate that was selected by the name of its test is not named after its shard.
     all.forEach(shard -> shard.retain(names).entries().forEach(entry -> names.add(entry.name())));
     return candidates.stream()
@@ -51,13 +56,12 @@ record AffectedTests(Map<String, List<String>> rules) {
         .toList();
   }
 
-  private static Optional<List<String>> testClass(List<Shard> all, String file) {
+  private static Optional<String> testClass(List<Shard> all, String file) {
     return all.stream()
         .flatMap(shard -> shard.entries().stream())
         .map(Shard.Entry::name)
         .filter(name -> file.endsWith("/" + name + ".java"))
-        .findFirst()
-        .map(List::of);
+        .findFirst();
   }
 
   private Optional<List<String>> firstMatch(String file) {
