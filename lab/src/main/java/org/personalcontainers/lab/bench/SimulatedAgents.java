@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
+import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.health.MachineHealth;
@@ -202,6 +203,7 @@ final class SimulatedAgents implements AutoCloseable {
                 AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, _ -> new RegistryResponse.Done()),
                 AgentRoute.of(
                     AgentEndpoints.GET_TASK_DISTRIBUTION, _ -> new TaskDistribution(List.of())),
+                AgentRoute.of(AgentEndpoints.PULL_IMAGES, _ -> NoBody.INSTANCE),
                 AgentRoute.of(AgentEndpoints.GET_HEALTH, _ -> agent.health()),
                 AgentRoute.of(AgentEndpoints.GET_USAGE, _ -> usage(number)))));
     return agent;
