@@ -5,25 +5,42 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The project's Debian packages, as built in the checkout: MODULE/target/*.deb. */
 public record BuiltPackages(List<Path> files) {
   /**
    * Each package builds an AOT cache, which takes seconds on an idle machine and minutes on a busy
-   * one.
+   * or emulated one.
    */
-  private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(30);
 
   public BuiltPackages {
     files = List.copyOf(files);
   }
 
+  /** PC_LAB_PACKAGES can name another directory with packages, such as that of a release. */
   public static BuiltPackages fromCheckout() {
-    return new BuiltPackages(
+    String directory = System.getenv("PC_LAB_PACKAGES");
+    if (directory != null) {
+      BuiltPackages packages = in(Stream.of(Path.of(directory)));
+      if (packages.files().isEmpty()) {
+        throw new LabException.InvalidRequestException(
+            "PC_LAB_PACKAGES: " + directory + " has no .deb files; specify an absolute path");
+      }
+      return packages;
+    }
+    return in(
         Checkout.findRoot().stream()
             .flatMap(root -> HostFiles.list(root).stream())
             .filter(module -> Files.isRegularFile(module.resolve("pom.xml")))
-            .flatMap(module -> HostFiles.list(module.resolve("target")).stream())
+            .map(module -> module.resolve("target")));
+  }
+
+  private static BuiltPackages in(Stream<Path> directories) {
+    return new BuiltPackages(
+        directories
+            .flatMap(directory -> HostFiles.list(directory).stream())
             .filter(file -> file.toString().endsWith(".deb"))
             .toList());
   }
