@@ -2,40 +2,46 @@ package org.personalcontainers.lab.vm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.lab.catalogue.CatalogueCluster;
-import org.personalcontainers.lab.real.HostCommand;
-import org.personalcontainers.lab.real.RealLab;
-import org.personalcontainers.lab.real.RealNode;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.real.RealNodes;
 
-/** Runs the packages on the architecture of a Raspberry Pi. */
-@RealNodes(value = 1, vms = "pi1", architecture = "arm64")
-class Arm64Test {
-  private static final String STACK =
-      """
-      services:
-        web:
-          image: busybox:lab
-          command: [sh, -c, "busybox uname -m > /tmp/index.html; exec httpd -f -h /tmp"]
-          ports: [{target: 80, published: 8080, mode: ingress}]
-      """;
+/** A node with the architecture of a Raspberry Pi joins three others, and uses their storage. */
+@RealNodes(value = 4, vms = "pi4", architecture = "arm64")
+class Arm64Test extends VmWithBlockVolume {
+  @Test
+  void runsThePackagesAsMemberOfTheSwarm() {
+    assertEquals("arm64", vm.output("dpkg", "--print-architecture"));
+    assertEquals(
+        lab.node("pi1").output("pcctl", "version").lines().findFirst(),
+        vm.output("pcctl", "version").lines().findFirst());
+    assertEquals(
+        "aarch64 ready",
+        lab.node("pi1")
+            .shell(
+                "docker node inspect pi4 -f '{{.Description.Platform.Architecture}} {{.Status.State}}'"));
+  }
 
   @Test
-  void bootstrapsAndServesRequest(RealLab lab) {
-    RealNode node = lab.node("pi1");
-    BusyboxImage.createOn(node);
-    CatalogueCluster cluster = CatalogueCluster.bootstrap(lab);
+  void mountsBothVolumes() {
+    vm.shell("uname -m > /opt/docker/machine && sync /opt/docker/machine");
 
-    node.output("sh", "-c", "printf '%s' \"$1\" > /root/web.yml", "sh", STACK);
-    cluster.pcctl("stack", "deploy", "/root/web.yml", "--yes");
-
-    String curl = "curl -sS --noproxy * --retry 20 --retry-all-errors --retry-delay 5 -m 10 ";
+    assertEquals("aarch64", lab.node("pi1").output("cat", "/opt/docker/machine"));
     assertEquals(
-        "aarch64",
-        HostCommand.of((curl + node.address() + ":8080").split(" "))
-            .withTimeout(Duration.ofMinutes(6))
-            .output());
+        "fuse.glusterfs",
+        vm.output("findmnt", "-no", "FSTYPE", BlockVolumeName.STORE_MOUNT.toString()));
+  }
+
+  @Test
+  void storesWritesOfServiceInEveryCopyOfItsBlockVolume() {
+    String writer = awaitWriter();
+
+    stack.stop();
+
+    store.awaitHealed();
+    store.verifyCopies(VOLUME);
+    String file = DATA.substring(VOLUME.mountPoint().value().length()) + "/stopped";
+    assertEquals(
+        writer, lab.node("pi1").output("debugfs", "-R", "cat " + file, VOLUME.image().value()));
   }
 }
