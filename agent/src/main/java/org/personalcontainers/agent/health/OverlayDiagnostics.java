@@ -46,8 +46,9 @@ record OverlayDiagnostics(
       return tasks.firstEntry().getValue().getFirst();
     }
 
+    /** Includes the network, because Docker otherwise answers for any one that both share. */
     String dnsName() {
-      return "tasks." + firstTask().service();
+      return "tasks." + firstTask().service() + "." + network;
     }
   }
 

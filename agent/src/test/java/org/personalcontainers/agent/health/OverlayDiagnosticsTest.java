@@ -49,7 +49,7 @@ class OverlayDiagnosticsTest {
             "FAILED No packets pass from pi1 to pi2 on the network \"proxy\".",
             "FAILED Small packets pass from pi1 to pi3 on the network \"proxy\", but packets of"
                 + " 1450 bytes are lost.",
-            "FAILED The name tasks.blog_web does not resolve to a task on pi2 in containers on"
+            "FAILED The name tasks.blog_web.proxy does not resolve to a task on pi2 in containers on"
                 + " pi1."),
         interpret("mtu 1450\n10.0.1.12 NONE\n10.0.1.22 NONE\n10.0.1.13 SMALL_ONLY\ndns 10.0.1.11"));
   }
