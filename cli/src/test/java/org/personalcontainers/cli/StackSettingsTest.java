@@ -78,6 +78,16 @@ final class StackSettingsTest extends ShopStackFixture {
   }
 
   @Test
+  void keepsTypedSettingsFromEnvFile() throws IOException {
+    String login = "me:$2y$05$planted" + "a".repeat(46);
+    String file =
+        file("core.env", "DOMAIN=example.org\nACCESS_LOG=yes\nDASHBOARD_AUTH='" + login + "'\n");
+    assertSuccess(fixture.run("stack", "deploy", "core", "--env-file", file, "--no-wait"));
+    assertSuccess(fixture.run("stack", "deploy", "core", "--set", "ACCESS_LOG=no", "--no-wait"));
+    assertTrue(latestDocument().contains(login), latestDocument());
+  }
+
+  @Test
   void diffShowsChangesWithoutDeploying() throws IOException {
     assertSuccess(fixture.run("stack", "deploy", shop()));
     String before = latestDocument();

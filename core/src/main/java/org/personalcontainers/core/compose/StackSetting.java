@@ -135,6 +135,19 @@ public record StackSetting(
         "use " + kind.expected());
   }
 
+  /**
+   * Returns a valid value that stands for a secret one, so that a client can validate the file. A
+   * flag and a domain are kept, because they select services and routes.
+   */
+  public String mask(String text) {
+    return switch (kind) {
+      case TEXT, SECRET, PASSWORD -> "***";
+      case NUMBER -> "1";
+      case LOGIN -> "hidden:$2y$08$" + ".".repeat(53);
+      case FLAG, DOMAIN -> text;
+    };
+  }
+
   public Optional<VariableValue> defaultValue() {
     return defaultText.map(this::parse);
   }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.UserRole;
@@ -173,18 +174,23 @@ public record StackHistoryView(ApiContext context, StackName name) {
 
   /** Reveals only that a secret value is set. */
   private VariableValues masked(Optional<StackRevision> revision) {
+    Map<VariableName, UnaryOperator<String>> masks = new TreeMap<>();
+    revision.stream()
+        .flatMap(it -> ComposeYaml.settings(it.text(), it.values()).stream())
+        .forEach(setting -> masks.put(setting.name(), setting::mask));
     SortedMap<VariableName, VariableValue> masked = new TreeMap<>();
     new StackPasswords(StackRepository.of(context), name)
         .keptValues(revision)
         .byName()
-        .forEach((name, value) -> masked.put(name, masked(value)));
+        .forEach(
+            (name, value) -> masked.put(name, masked(value, masks.getOrDefault(name, _ -> MASK))));
     return new VariableValues(masked);
   }
 
   /** An empty value stays empty, because it disables the parts of the file that depend on it. */
-  private static VariableValue masked(VariableValue value) {
+  private static VariableValue masked(VariableValue value, UnaryOperator<String> mask) {
     return value instanceof VariableValue.Secret && !value.reveal().isEmpty()
-        ? new VariableValue.Secret("***")
+        ? new VariableValue.Secret(mask.apply(value.reveal()))
         : value;
   }
 }
