@@ -16,6 +16,7 @@ import org.personalcontainers.core.plan.BrickFenceCheck;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.LabelName;
@@ -174,11 +175,16 @@ final class BlockVolumePlanner {
     }
   }
 
-  /** Waits for the label to be removed, because swarm would restart the tasks that it stops. */
+  /**
+   * Waits for the label to be removed, because swarm would restart the tasks that it stops. A
+   * drained node gets no tasks, and its label can take several attempts to remove: swarm changes
+   * the node's version for each network that it leaves.
+   */
   private void detach(BlockVolumeName volume, NodeName node, long generation) {
     if (input.spec().nodes().containsKey(node)
         && input
             .member(node)
+            .filter(member -> member.availability() != Availability.DRAIN)
             .filter(member -> member.labels().containsKey(volume.label()))
             .isPresent()) {
       await(volume, node, "swarm to stop the services that use the volume");
