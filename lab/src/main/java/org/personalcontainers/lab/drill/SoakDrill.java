@@ -139,6 +139,7 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
     private final DatabaseStack databases;
     private final SoakReport report;
     private final long startNanos;
+    private final double startEpochSeconds;
     private final Random random;
     private final Set<Action> performed = new HashSet<>();
 
@@ -159,6 +160,7 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
       this.databases = databases;
       this.report = report;
       this.startNanos = startNanos;
+      this.startEpochSeconds = Instant.now().toEpochMilli() / 1000.0 - now();
       this.random = new Random(context.seed());
     }
 
@@ -306,6 +308,7 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
       attempt("apps after " + step, () -> context.log("  " + household.verify()));
       attempt("files after " + step, () -> context.log("  " + writer.verify(pick(choices))));
       attempt("resources after " + step, this::measureResources);
+      attempt("Docker's log after " + step, this::readDockerPauses);
     }
 
     private boolean attempt(String step, Runnable body) {
@@ -395,6 +398,16 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
                       .filter(it -> it.health().health() == HealthState.HEALTHY)
                       .filter(it -> it.runningOperations().isEmpty())
                       .isPresent());
+    }
+
+    /** Runs after each action, because a power cut loses the end of the journal. */
+    private void readDockerPauses() {
+      for (RealNode node : context.nodes()) {
+        node.shell(
+                "journalctl -qu docker -o short-unix --since -20min | awk '/Bulk sync to node .* timed out/ {print $1}'")
+            .lines()
+            .forEach(time -> report.addDockerPause(Double.parseDouble(time) - startEpochSeconds));
+      }
     }
 
     private void measureResources() {

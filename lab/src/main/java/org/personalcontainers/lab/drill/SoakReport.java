@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +24,12 @@ final class SoakReport {
   static final Duration STALL = Duration.ofSeconds(10);
 
   private static final int MIN_UPTIME_SECONDS = 5;
+
+  /**
+   * Before 29.6, Docker loses the response if a node joins two overlay networks at once. The task
+   * then starts after this timeout, which cannot be configured.
+   */
+  private static final int DOCKER_PAUSE_SECONDS = 30;
 
   enum Probe {
     WEB,
@@ -78,6 +85,7 @@ final class SoakReport {
   private final Map<Resource, Map<String, List<Long>>> resources = new EnumMap<>(Resource.class);
   private final Map<String, Duration> budgets = new TreeMap<>();
   private final List<String> errors = new ArrayList<>();
+  private final Set<Period> dockerPauses = new HashSet<>();
 
   /** Returns whether the result starts or ends an outage. */
   synchronized boolean addProbe(Probe probe, double time, boolean succeeded) {
@@ -113,6 +121,10 @@ final class SoakReport {
         .add(value);
   }
 
+  synchronized void addDockerPause(double end) {
+    dockerPauses.add(new Period(end - DOCKER_PAUSE_SECONDS, end));
+  }
+
   synchronized void addError(String error) {
     errors.add(error);
   }
@@ -125,7 +137,9 @@ final class SoakReport {
     }
     outages.forEach(
         (probe, list) -> {
-          joined(list).forEach(period -> checkBudget(probe, period).ifPresent(failures::add));
+          joined(list)
+              .forEach(
+                  period -> checkBudget(probe, period, allowance(period)).ifPresent(failures::add));
           for (Outage outage : list) {
             Period period = outage.period();
 
@@ -164,8 +178,27 @@ final class SoakReport {
     return periods;
   }
 
+  /** Only one pause counts, and only if all of it lies within the outage. */
+  private int allowance(Period outage) {
+    return dockerPauses.stream()
+            .anyMatch(pause -> pause.start() >= outage.start() && pause.end() <= outage.end())
+        ? DOCKER_PAUSE_SECONDS
+        : 0;
+  }
+
+  /** Returns the outages that are within their budget only without a pause of Docker. */
+  synchronized List<String> delayedByDocker() {
+    List<String> delayed = new ArrayList<>();
+    outages.forEach(
+        (probe, list) ->
+            joined(list).stream()
+                .filter(period -> checkBudget(probe, period, allowance(period)).isEmpty())
+                .forEach(period -> checkBudget(probe, period, 0).ifPresent(delayed::add)));
+    return delayed;
+  }
+
   /** An outage belongs to the action during which most of it happened. */
-  private Optional<String> checkBudget(Probe probe, Period outage) {
+  private Optional<String> checkBudget(Probe probe, Period outage, int allowance) {
     double seconds = outage.end() - outage.start();
     Optional<String> action =
         actions.entrySet().stream()
@@ -175,7 +208,7 @@ final class SoakReport {
             .map(Map.Entry::getKey)
             .findFirst();
     long budget = action.map(budgets::get).orElse(STALL).toSeconds();
-    return seconds <= budget
+    return seconds <= budget + allowance
         ? Optional.empty()
         : Optional.of(
             "%s was down for %.0f s from %.0f s (%s); the budget is %d s"
@@ -231,6 +264,8 @@ final class SoakReport {
                             values.getLast(),
                             Collections.max(values),
                             resource.limit))));
+    text.append("\nPauses of Docker's network sync: ").append(dockerPauses.size());
+    delayedByDocker().forEach(outage -> text.append("\nDelayed by such a pause: ").append(outage));
     failures().forEach(failure -> text.append("\nFAILED: ").append(failure));
     return text.toString();
   }

@@ -35,6 +35,25 @@ class SoakReportTest {
   }
 
   @Test
+  void allowsOnePauseOfDockerWithinOutage() {
+    report.addHealthyStatus("pi1", 0);
+    report.addAction("partition", Duration.ofMinutes(1), 400, 900);
+    outage(400, 490);
+    report.addDockerPause(429);
+    report.addDockerPause(491);
+    assertEquals(1, report.failures().size());
+
+    report.addDockerPause(450);
+    assertEquals(List.of(), report.failures());
+    assertEquals(1, report.delayedByDocker().size());
+
+    outage(600, 691);
+    report.addDockerPause(640);
+    report.addDockerPause(680);
+    assertEquals(1, report.failures().size());
+  }
+
+  @Test
   void singleResponseDoesNotEndOutage() {
     report.addHealthyStatus("pi1", 0);
     outage(700, 706);
