@@ -136,7 +136,7 @@ public record StackSetting(
   }
 
   /**
-   * Returns a valid value that stands for a secret one, so that a client can validate the file. A
+   * Returns a valid value that replaces a secret one, so that a client can validate the file. A
    * flag and a domain are kept, because they select services and routes.
    */
   public String mask(String text) {
