@@ -52,6 +52,10 @@ public final class SplitBrainInjector {
 
   private SplitBrainInjector() {}
 
+  static boolean hasContentOnBrick(RealNode node, String file) {
+    return node.run("sh", "-c", FUNCTIONS + "test -s ." + file).ok();
+  }
+
   /** The files enter the heal index last, so that Gluster does not heal them half-way. */
   public static void inject(List<RealNode> brickNodes, String script) {
     brickNodes.forEach(node -> node.shell(FUNCTIONS + script));

@@ -51,12 +51,19 @@ final class StorageFaults {
 
     @Override
     public Expectation inject(DrillContext context) {
-      context
-          .anyRunningNode()
-          .shell("echo original > /opt/docker" + FILE + " && sync -f /opt/docker");
-      SplitBrainInjector.inject(
-          bricks(context).stream().map(brick -> node(context, brick)).toList(),
-          "hostname >> .%1$s; diverge .%1$s $DATA".formatted(FILE));
+      List<RealNode> nodes = bricks(context).stream().map(brick -> node(context, brick)).toList();
+      // A brick whose disk was full refuses writes until Gluster checks the free space again.
+      context.await(
+          Duration.ofMinutes(1),
+          "the file to be on every brick",
+          () -> {
+            context
+                .anyRunningNode()
+                .shell("echo original > /opt/docker" + FILE + " && sync -f /opt/docker");
+            return nodes.stream()
+                .allMatch(node -> SplitBrainInjector.hasContentOnBrick(node, FILE));
+          });
+      SplitBrainInjector.inject(nodes, "hostname >> .%1$s; diverge .%1$s $DATA".formatted(FILE));
       return new Expectation(
           FindingCode.VOLUME_SPLIT_BRAIN, VOLUME, context.anyRunningNode(), FILE);
     }
