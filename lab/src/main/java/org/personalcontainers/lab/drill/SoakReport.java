@@ -265,7 +265,9 @@ final class SoakReport {
                             Collections.max(values),
                             resource.limit))));
     text.append("\nPauses of Docker's network sync: ").append(dockerPauses.size());
-    delayedByDocker().forEach(outage -> text.append("\nDelayed by such a pause: ").append(outage));
+    delayedByDocker()
+        .forEach(
+            outage -> text.append("\nOver its budget only by a pause of Docker: ").append(outage));
     failures().forEach(failure -> text.append("\nFAILED: ").append(failure));
     return text.toString();
   }
