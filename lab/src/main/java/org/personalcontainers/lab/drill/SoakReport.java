@@ -26,8 +26,8 @@ final class SoakReport {
   private static final int MIN_UPTIME_SECONDS = 5;
 
   /**
-   * Before 29.6, Docker loses the response if a node joins two overlay networks at once. The task
-   * then starts after this timeout, which cannot be configured.
+   * Before 29.6, Docker loses the response if two network syncs between the same nodes overlap. A
+   * task whose node joins a network then starts after this timeout, which cannot be configured.
    */
   private static final int DOCKER_PAUSE_SECONDS = 30;
 
@@ -178,12 +178,17 @@ final class SoakReport {
     return periods;
   }
 
-  /** Only one pause counts, and only if all of it lies within the outage. */
-  private int allowance(Period outage) {
+  /**
+   * Returns the part of the outage that one pause took. The pause can start earlier, because Swarm
+   * prepares a new task before it stops the old one. A pause that outlasts the outage has not
+   * caused it.
+   */
+  private double allowance(Period outage) {
     return dockerPauses.stream()
-            .anyMatch(pause -> pause.start() >= outage.start() && pause.end() <= outage.end())
-        ? DOCKER_PAUSE_SECONDS
-        : 0;
+        .filter(pause -> pause.end() <= outage.end())
+        .mapToDouble(outage::overlap)
+        .max()
+        .orElse(0);
   }
 
   /** Returns the outages that are within their budget only without a pause of Docker. */
@@ -198,7 +203,7 @@ final class SoakReport {
   }
 
   /** An outage belongs to the action during which most of it happened. */
-  private Optional<String> checkBudget(Probe probe, Period outage, int allowance) {
+  private Optional<String> checkBudget(Probe probe, Period outage, double allowance) {
     double seconds = outage.end() - outage.start();
     Optional<String> action =
         actions.entrySet().stream()

@@ -54,6 +54,18 @@ class SoakReportTest {
   }
 
   @Test
+  void allowsOnlyThePartOfAnEarlierPauseThatOverlapsTheOutage() {
+    report.addHealthyStatus("pi1", 0);
+    report.addAction("deployment", Duration.ofSeconds(30), 400, 900);
+    outage(500, 540);
+    report.addDockerPause(509);
+    assertEquals(1, report.failures().size());
+
+    report.addDockerPause(510);
+    assertEquals(List.of(), report.failures());
+  }
+
+  @Test
   void singleResponseDoesNotEndOutage() {
     report.addHealthyStatus("pi1", 0);
     outage(700, 706);
