@@ -73,6 +73,10 @@ final class SelfHealDaemons {
   synchronized void recordStart(VolumeName volume) {
     deadlines.remove(volume);
     long now = nanos.getAsLong();
+    if (isTooSoon(volume, now)) {
+      // No daemon is reported during the backoff, so this start was for a brick.
+      return;
+    }
     starts.merge(
         volume,
         new Start(now, startTimeout),

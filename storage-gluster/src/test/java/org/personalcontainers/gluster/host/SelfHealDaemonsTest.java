@@ -88,6 +88,16 @@ class SelfHealDaemonsTest {
   }
 
   @Test
+  void repeatedStartsOfBrickDoNotProlongBackoff() {
+    for (int start = 0; start < 4; start++) {
+      daemons.recordStart(DOCKERDIR);
+      after(1, DOWN);
+    }
+
+    assertEquals(ALL, after(30, DOWN));
+  }
+
+  @Test
   void allowsThirtySecondsAfterNodeReturns() {
     after(0, UP);
     assertEquals(Set.of(), after(60, Map.of()));
