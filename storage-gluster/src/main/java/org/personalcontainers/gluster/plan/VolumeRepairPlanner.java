@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
@@ -38,11 +39,30 @@ record VolumeRepairPlanner(
 
   private void reportMissing() {
     if (context.pool().commandBlocker().isPresent() || !context.pool().allReportedVolumes()) {
-      builder.addWaiting(
-          context.subject(), new Reason.Unknown("the Gluster pool has not reported its volumes"));
+      builder.addWaiting(context.subject(), unreported());
     } else {
       builder.addWaiting(context.subject(), missing());
     }
+  }
+
+  /**
+   * While one member lacks the definition, the status query fails on all others. glusterd imports a
+   * definition only when it connects to a peer.
+   */
+  private Reason unreported() {
+    PoolView pool = context.pool();
+    return new Reason.Unknown(
+        pool.members().stream()
+            .filter(
+                member ->
+                    pool.connected(member) > 0
+                        && context.input().known(member, NodeStatus::volumes).isPresent()
+                        && pool.volume(member, context.spec().name()).isEmpty())
+            .findFirst()
+            .map(
+                "glusterd on %s lacks the volume's definition; if this persists, reboot that node"
+                    ::formatted)
+            .orElse("the Gluster pool has not reported its volumes"));
   }
 
   private Reason missing() {
