@@ -18,6 +18,7 @@ import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.LabName;
 import org.personalcontainers.lab.real.RealLab;
+import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.SlowStepLog;
 import org.personalcontainers.lab.shard.Shard.Entry;
 
@@ -25,6 +26,9 @@ import org.personalcontainers.lab.shard.Shard.Entry;
 final class ShardRunner implements AutoCloseable {
   /** The first run of a test may have to compile its images. */
   private static final Duration TIMEOUT = Duration.ofMinutes(90);
+
+  private static final String NODE_LOGS =
+      "journalctl -q -n 5000; tail -v -n 10000 /var/log/glusterfs/glusterd.log";
 
   private final RealLab sharedLab =
       RealLab.of(
@@ -45,6 +49,9 @@ final class ShardRunner implements AutoCloseable {
       }
       if (execute(entry, log)) {
         return true;
+      }
+      if (sharedBy.isPresent()) {
+        saveNodeLogs(log);
       }
     } catch (IOException | LabException e) {
       append(log, "error: " + e.getMessage());
@@ -114,6 +121,16 @@ final class ShardRunner implements AutoCloseable {
     sharedLab.bindToCurrentProcess();
     if (first.isDrill() && !execute(first.withArguments("up"), log)) {
       throw new LabException("cannot create the shared lab; see the output above");
+    }
+  }
+
+  private void saveNodeLogs(Path log) {
+    for (RealNode node : sharedLab.nodes()) {
+      if (node.isRunning()) {
+        Path file = Path.of(log + "." + node.name());
+        append(file, node.run("sh", "-c", NODE_LOGS).out());
+        append(log, "Logs of " + node + ": " + file);
+      }
     }
   }
 
