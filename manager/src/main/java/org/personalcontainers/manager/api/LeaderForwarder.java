@@ -40,9 +40,9 @@ import org.personalcontainers.transport.identity.CertificateRole;
 import org.personalcontainers.transport.identity.ClusterTls;
 
 /**
- * Forwards user requests from a follower to the leader, together with the caller. Uses the manager
- * group, or HTTPS if the leader is not in the group view. If the leader is unreachable, the request
- * is handled locally.
+ * Forwards user requests from a follower to the leader, together with the caller. Reads use the
+ * manager group, and changes use HTTPS. Each is the fallback for the other. If the leader is
+ * unreachable, the request is handled locally.
  */
 public final class LeaderForwarder implements RequestHandler {
   private static final Duration TIMEOUT = Duration.ofSeconds(35);
@@ -200,23 +200,44 @@ public final class LeaderForwarder implements RequestHandler {
       NodeName leader, ServerRequest request, Caller caller, boolean useGroup)
       throws InterruptedException {
     try {
+      if (useGroup && isChange(request, caller) && address(leader).isPresent()) {
+        return forwardChange(leader, request, caller);
+      }
       return useGroup
           ? forwardOverGroup(leader, request, caller)
           : forwardOverHttps(leader, request, caller);
     } catch (RequestNotSentException e) {
-      return handleLocallyUnlessCancelled(request);
+      checkNotCancelled();
+      return api.handle(request);
     } catch (IOException e) {
       return forwardingFailed(leader, request, String.valueOf(e.getMessage()));
     }
   }
 
+  /** Excludes logins, so that anonymous clients cannot cause handshakes between the managers. */
+  private static boolean isChange(ServerRequest request, Caller caller) {
+    return !request.method().equals("GET") && caller.method() != CallerIdentity.Method.NONE;
+  }
+
+  /**
+   * Prefers HTTPS. If the change revokes a key, all managers rejoin the group, which would lose the
+   * response.
+   */
+  private ServerResponse forwardChange(NodeName leader, ServerRequest request, Caller caller)
+      throws IOException, InterruptedException {
+    try {
+      return forwardOverHttps(leader, request, caller);
+    } catch (RequestNotSentException e) {
+      checkNotCancelled();
+      return forwardOverGroup(leader, request, caller);
+    }
+  }
+
   /** A request must not run after the client has been notified that its outcome is unknown. */
-  private ServerResponse handleLocallyUnlessCancelled(ServerRequest request)
-      throws InterruptedException {
+  private static void checkNotCancelled() throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException("the request was cancelled");
     }
-    return api.handle(request);
   }
 
   private static ServerResponse forwardingFailed(

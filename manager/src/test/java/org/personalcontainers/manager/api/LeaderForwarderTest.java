@@ -100,6 +100,18 @@ class LeaderForwarderTest {
   }
 
   @Test
+  void changeDoesNotDependOnGroup() throws Exception {
+    try (BoundedHttpServer leader = leader()) {
+      LeaderForwarder follower = follower(leader.address().getPort());
+      fixture.cluster().connect(new UnresponsiveLeader(ApiFixture.PI1));
+
+      assertTimeoutPreemptively(Duration.ofSeconds(20), () -> follower.handle(put()));
+
+      assertEquals(List.of("manager pi1 PUT /v1/spec for anna"), received);
+    }
+  }
+
+  @Test
   void keepsWaitingForGroupIfHttpsFails() throws Exception {
     try (ServerSocket broken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       LeaderForwarder follower = follower(broken.getLocalPort());
