@@ -208,7 +208,8 @@ drills-storage:
   - drill split-brain lab=three
   - drill delete-volume lab=three
   - drill storage-tls lab=three
-  - drill move-brick lab=three
+  # It would copy the files of the earlier drills five times.
+  - drill move-brick lab=empty
   - drill grow
   - drill grow-power-cut disks=slow
 

@@ -28,7 +28,7 @@ final class ShardRunner implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(90);
 
   private static final String NODE_LOGS =
-      "journalctl -q -n 5000; tail -v -n 10000 /var/log/glusterfs/glusterd.log";
+      "journalctl -q -n 5000; tail -v -n 10000 /var/log/glusterfs/*.log";
 
   private final RealLab sharedLab =
       RealLab.of(
