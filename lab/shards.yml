@@ -208,7 +208,7 @@ drills-storage:
   - drill split-brain lab=three
   - drill delete-volume lab=three
   - drill storage-tls lab=three
-  # It would copy the files of the earlier drills five times.
+  # A new cluster, because the files of the earlier drills would slow down every brick move.
   - drill move-brick lab=empty
   - drill grow
   - drill grow-power-cut disks=slow

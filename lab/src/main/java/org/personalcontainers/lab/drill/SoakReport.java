@@ -272,7 +272,8 @@ final class SoakReport {
     text.append("\nPauses of Docker's network sync: ").append(dockerPauses.size());
     delayedByDocker()
         .forEach(
-            outage -> text.append("\nOver its budget only by a pause of Docker: ").append(outage));
+            outage ->
+                text.append("\nAllowed because Docker's network sync paused: ").append(outage));
     failures().forEach(failure -> text.append("\nFAILED: ").append(failure));
     return text.toString();
   }

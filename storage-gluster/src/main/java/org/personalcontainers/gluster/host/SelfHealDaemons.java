@@ -74,7 +74,7 @@ final class SelfHealDaemons {
     deadlines.remove(volume);
     long now = nanos.getAsLong();
     if (isTooSoon(volume, now)) {
-      // No daemon is reported during the backoff, so this start was for a brick.
+      // This start is for a brick, not a retry of the daemon, so the backoff must not grow.
       return;
     }
     starts.merge(
