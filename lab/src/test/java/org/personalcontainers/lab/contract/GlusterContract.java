@@ -49,7 +49,7 @@ abstract class GlusterContract extends PoolContract {
     return new BrickLocation(node.name(), ROOT, number, new BrickId(node.name() + "-" + number));
   }
 
-  private List<BrickLocation> createBricks(List<NodePorts> nodes, int number) {
+  List<BrickLocation> createBricks(List<NodePorts> nodes, int number) {
     nodes.forEach(node -> assertDone(() -> node.host().createBrick(DATA, brick(node, number))));
     return nodes.stream().map(node -> brick(node, number)).toList();
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
@@ -108,6 +109,37 @@ class RealGlusterContractTest extends GlusterContract {
     assertEquals(
         "",
         lab.node("pi1").output("sh", "-c", "grep personal-containers-heal /proc/mounts || true"));
+  }
+
+  @Test
+  void fillsNewBrickAfterOutdatedClientChangedRoot() {
+    NodePorts first = volume().getFirst();
+    // A client with a fixed volfile stands for one that has not yet received the new brick.
+    lab.node("pi1")
+        .shell(
+            """
+            set -e
+            mkdir /mnt/data/idle /mnt/data/busy /mnt/old
+            echo kept > /mnt/data/idle/file
+            gluster volume heal data disable
+            cp /var/lib/glusterd/vols/data/trusted-data.tcp-fuse.vol /run/old.vol
+            glusterfs -f /run/old.vol --xlator-option=data-replicate-0.optimistic-change-log=off /mnt/old
+            """);
+    List<BrickLocation> added = createBricks(List.of(first), 2);
+    assertDone(() -> first.gluster().addBricks(DATA, added, 4, 0));
+    nodes.eventually(TIMEOUT, () -> volume(first).allBricksOnline());
+    String rootEntry =
+        "/gluster/volumes/data/brick.1/.glusterfs/indices/xattrop/00000000-0000-0000-0000-000000000001";
+    lab.node("pi1").shell("test -e %s && touch /mnt/old && umount /mnt/old".formatted(rootEntry));
+    lab.nodes()
+        .forEach(node -> nodes.eventually(TIMEOUT, () -> !node.run("test", "-e", rootEntry).ok()));
+    lab.node("pi1").shell("echo new > /mnt/data/busy/file");
+    lab.node("pi1").shell("gluster volume heal data enable");
+
+    nodes.eventually(TIMEOUT, () -> isHealthyAfterHeal(first));
+
+    assertEquals(
+        "kept", lab.node("pi1").output("cat", "/gluster/volumes/data/brick.2/idle/file").strip());
   }
 
   @Test

@@ -42,6 +42,7 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     AtomicLong done = new AtomicLong();
     try {
       mount(job.volume(), mount);
+      runner.run(TIMEOUT, LookupMount.indexRoot(mount.toString()));
       walk(
           brick,
           file -> {

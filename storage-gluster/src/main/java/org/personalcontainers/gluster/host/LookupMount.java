@@ -35,14 +35,27 @@ final class LookupMount {
         .toList();
   }
 
+  /**
+   * Returns a command that puts the root directory back into the heal index, if it is marked for
+   * healing. Gluster fills a new brick by marking the root, but a process that still has the old
+   * list of bricks ignores that mark and removes the index entry. Any change through a new mount
+   * restores it.
+   */
+  static List<String> indexRoot(String mountPoint) {
+    return List.of("touch", "-a", "-c", mountPoint);
+  }
+
   /** Only a client with a special ID can look up the shards of the block store. */
   static List<String> command(VolumeName volume, String mountPoint) {
+    // Otherwise, a change of metadata that succeeds on all bricks does not update the heal index.
+    String updateIndex = "xlator-option=" + volume + "-replicate-0.optimistic-change-log=off";
     return volume.equals(BlockVolumeName.STORE)
         ? List.of(
             "glusterfs",
             "--volfile-server=localhost",
             "--volfile-id=" + volume,
             "--client-pid=-1",
+            "--" + updateIndex,
             "--aux-gfid-mount",
             "--fuse-mountopts=nosuid,nodev",
             mountPoint)
@@ -51,7 +64,7 @@ final class LookupMount {
             "-t",
             "glusterfs",
             "-o",
-            "aux-gfid-mount,nosuid,nodev",
+            "aux-gfid-mount,nosuid,nodev," + updateIndex,
             "localhost:/" + volume,
             mountPoint);
   }

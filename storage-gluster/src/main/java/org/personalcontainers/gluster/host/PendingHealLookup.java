@@ -29,13 +29,24 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
   private static final Pattern GFID =
       Pattern.compile("<gfid:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})>");
 
-  /** Looks up each file by name, in a temporary mount that can resolve GFIDs to paths. */
-  void lookUp(VolumeName volume) {
-    List<String> files = pendingFiles(volume).stream().limit(MAX_FILES).toList();
-    String mount = MOUNT_ROOT + volume;
-    if (!files.isEmpty()) {
-      withMount(mount, LookupMount.command(volume, mount), () -> lookUp(volume, mount, files));
+  /**
+   * Looks up each file by name, in a temporary mount that can resolve GFIDs to paths. If there are
+   * too many to list, only the root directory is checked.
+   */
+  void lookUp(VolumeName volume, boolean listable) {
+    Optional<Set<String>> pending = listable ? pendingFiles(volume) : Optional.empty();
+    if (pending.filter(Set::isEmpty).isPresent()) {
+      return;
     }
+    List<String> files = pending.orElse(Set.of()).stream().limit(MAX_FILES).toList();
+    String mount = MOUNT_ROOT + volume;
+    withMount(
+        mount,
+        LookupMount.command(volume, mount),
+        () -> {
+          runner.run(LOOKUP_TIMEOUT, LookupMount.indexRoot(mount));
+          lookUp(volume, mount, files);
+        });
   }
 
   /**
@@ -60,9 +71,9 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
   }
 
   /** Gluster lists some files by path and others by GFID. */
-  private Set<String> pendingFiles(VolumeName volume) {
+  private Optional<Set<String>> pendingFiles(VolumeName volume) {
     GlusterReply reply = gluster.run(TIMEOUT, "volume", "heal", volume.value(), "info", "--nolog");
-    return reply.toFact(PendingHealLookup::files).ifKnown().orElse(Set.of());
+    return reply.toFact(PendingHealLookup::files).ifKnown();
   }
 
   private static Set<String> files(XmlElement output) {

@@ -260,9 +260,7 @@ final class VolumeOperations {
    * list.
    */
   DaemonResult lookUpPendingFiles(VolumeName volume) {
-    if (inspector.canListPendingFiles(volume)) {
-      pendingFiles.lookUp(volume);
-    }
+    pendingFiles.lookUp(volume, inspector.canListPendingFiles(volume));
     return new DaemonResult.Done();
   }
 

@@ -30,6 +30,7 @@ class PendingHealLookupTest {
     runner
         .respond("volume heal data", "Launching heal operation has been successful")
         .respond("mkdir", "")
+        .respond("touch", "")
         .respond("umount", "")
         .respond("quorum-type=none", "")
         .respond("mount -t glusterfs", "")
@@ -66,6 +67,15 @@ class PendingHealLookupTest {
     gluster.heal(new VolumeName("data"));
 
     assertEquals(1, runner.executedMatching("stat -- " + MOUNT + "/services/drill").size());
+  }
+
+  @Test
+  void indexesRootWhenListingTimesOut() {
+    runner.respond("volume heal data info", new CommandRunner.Aborted("timed out"));
+
+    gluster.heal(new VolumeName("data"));
+
+    assertEquals(List.of("touch -a -c " + MOUNT), runner.executedMatching("touch"));
   }
 
   @Test
