@@ -15,6 +15,9 @@ import org.personalcontainers.lab.real.RealNode;
 final class ReplaceNodeDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
+  /** A background poll can still overlap with the detach; see docs/reference/limits.md. */
+  private static final Duration GLUSTER_LOCK_EXPIRY = Duration.ofMinutes(3);
+
   private static final String MANAGER = "personal-containers-manager";
   private static final NodeName DEAD = new NodeName("pi3");
 
@@ -103,7 +106,15 @@ final class ReplaceNodeDrill implements Drill {
     RealNode node = context.node("pi1");
     long startNanos = System.nanoTime();
     CommandResult result =
-        node.runWithin(TIMEOUT, "pcctl", "node", "replace", old, "--with", next, "--yes");
+        node.runWithin(
+            TIMEOUT.plus(GLUSTER_LOCK_EXPIRY),
+            "pcctl",
+            "node",
+            "replace",
+            old,
+            "--with",
+            next,
+            "--yes");
     context.log((result.out() + result.err()).strip());
     context.check(result.ok(), "`node replace` failed with exit code " + result.exitCode());
     context.log(

@@ -45,7 +45,9 @@ import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.lab.sim.CrashInjector.ReachedPoint;
@@ -332,6 +334,28 @@ final class BlockVolumeTest {
       assertTrue(inputs.getLast().isRemoved(pi(1)), inputs.getLast().ledger().operations() + "");
       assertEquals(nodes(1), ledger().fenced());
     }
+  }
+
+  @Test
+  void detachesRunningNodeFromPoolOnlyAfterItsOtherSteps() {
+    spec = spec(4, 1, 2, 3);
+    BrickLocation brick = new BrickLocation(pi(3), shared().brickRoot(), 1, new BrickId("old"));
+    changeBricks(0, shared(1, 2, 3).toBuilder().nodes(List.of()).build());
+    at(
+        1_000,
+        new ScenarioEvent.OperationRequested(
+            new OperationTask.ReplaceNode(pi(3), pi(4), List.of(brick))));
+
+    assertConverges();
+
+    var detaching =
+        inputs.stream()
+            .map(input -> new Planner().plan(input).steps())
+            .filter(steps -> steps.stream().anyMatch(StorageStep.DetachPeer.class::isInstance))
+            .findFirst()
+            .orElseThrow();
+    assertEquals(
+        List.of(), detaching.stream().filter(HostStep.StartJob.class::isInstance).toList());
   }
 
   @Test

@@ -159,6 +159,9 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
                 .formatted(input.ledger().blocks().heldBy(old), old));
       } else if (pool.isListed(old)) {
         steps.progress("removing " + old + " from the Gluster pool", 0, 0);
+        if (isReplacedWhileRunning(old)) {
+          detach(old);
+        }
       } else if (hasNoClients(steps, old)) {
         removeOldNode(steps, task);
       }
@@ -226,25 +229,41 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
 
   /** Other nodes stay in the pool without a brick, because mounts can be connected to them. */
   private void detachFormerPeers() {
-    for (var entry : input.ledger().peers().entrySet()) {
-      var node = entry.getKey();
-      var id = entry.getValue();
-      if (pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
-        NodeName executor =
-            pool.members().stream()
-                .filter(
-                    member ->
-                        pool.view(member).filter(view -> view.peers().containsKey(id)).isPresent())
-                .findFirst()
-                .orElseThrow();
-        pool.commandBlocker()
-            .or(() -> pool.missingQuorum(executor))
-            .ifPresentOrElse(
-                blocker -> builder.waitFor(PeeringPlanner.SUBJECT, blocker),
-                () ->
-                    builder.add(
-                        PeeringPlanner.SUBJECT, new StorageStep.DetachPeer(executor, node, id)));
-      }
+    input.ledger().peers().keySet().stream()
+        .filter(node -> !isReplacedWhileRunning(node))
+        .forEach(this::detach);
+  }
+
+  /**
+   * The operation detaches such a node when nothing else is left to do. After every other step, the
+   * node queries the volumes, and a peer that is detached during a query leaves a volume locked for
+   * three minutes.
+   */
+  private boolean isReplacedWhileRunning(NodeName node) {
+    return input.status(node).isPresent()
+        && input.ledger().operations().running().stream()
+            .anyMatch(
+                operation ->
+                    operation.task() instanceof ReplaceNode task && task.oldNode().equals(node));
+  }
+
+  private void detach(NodeName node) {
+    var id = input.ledger().peers().get(node);
+    if (id != null && pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
+      NodeName executor =
+          pool.members().stream()
+              .filter(
+                  member ->
+                      pool.view(member).filter(view -> view.peers().containsKey(id)).isPresent())
+              .findFirst()
+              .orElseThrow();
+      pool.commandBlocker()
+          .or(() -> pool.missingQuorum(executor))
+          .ifPresentOrElse(
+              blocker -> builder.waitFor(PeeringPlanner.SUBJECT, blocker),
+              () ->
+                  builder.add(
+                      PeeringPlanner.SUBJECT, new StorageStep.DetachPeer(executor, node, id)));
     }
   }
 }
