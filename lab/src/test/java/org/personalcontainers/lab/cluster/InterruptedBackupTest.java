@@ -67,6 +67,8 @@ class InterruptedBackupTest {
     long before = app.awaitRows(cluster.first(), "first");
     interrupt("backup", "backup run postgres --no-wait --output json");
     ClusterHealthCheck.await(lab, TIMEOUT);
+    // The app has a local volume, so it starts only after its node has rejoined the swarm.
+    assertTrue(app.awaitRows(cluster.first(), "first") >= before);
     app.exec(cluster.first(), "application", "echo changed > /local/file; touch /local/new");
     cluster.setNote(app, "second");
     app.exec(
