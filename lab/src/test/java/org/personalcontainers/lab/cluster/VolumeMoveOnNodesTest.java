@@ -70,13 +70,16 @@ class VolumeMoveOnNodesTest {
       getfattr -n user.tag file && test "$(du -m sparse | cut -f1)" -lt 10
       """;
 
-  /** Pauses a job between the copy and its verification, for as long as /run/hold exists. */
+  private static final String PAUSE = "sleep 86399";
+
+  /** Pauses a job between the copy and its verification. Its sandbox sees /usr, but not /run. */
   private static final String PAUSING_RSYNC =
       """
       #!/bin/sh
       /usr/bin/rsync "$@" || exit
-      while test -e /run/hold; do touch /run/held; sleep 0.2; done
-      """;
+      if test -e /usr/local/hold; then %s || true; fi
+      """
+          .formatted(PAUSE);
 
   private RealLab lab;
   private LabStack stack;
@@ -111,7 +114,7 @@ class VolumeMoveOnNodesTest {
   void restartsOnOldDataIfCopyDiffers() {
     startAndPause("--to block", first);
     in(first, BLOCK, "echo SECRET > tree/file && touch -r " + LOCAL + "/tree/file tree/file");
-    first.output("rm", "/run/hold");
+    first.output("pkill", "-xf", PAUSE);
 
     assertEquals(Operation.State.FAILED, awaitOperation());
 
@@ -130,7 +133,6 @@ class VolumeMoveOnNodesTest {
     pcctl("operation cancel " + lastOperation().orElseThrow().id() + " --yes");
 
     assertServedFrom(first, LOCAL);
-    first.output("rm", "/run/hold");
     pcctl("volume rm notes_data --yes");
     assertFalse(first.run("test", "-e", SHARED).ok());
   }
@@ -211,9 +213,10 @@ class VolumeMoveOnNodesTest {
 
   private void startAndPause(String destination, RealNode node) {
     ClusterHealthCheck.await(lab, TIMEOUT);
-    node.shell("rm -f /run/held && touch /run/hold");
+    node.shell("touch /usr/local/hold");
     pcctl("volume move notes_data --yes --no-wait " + destination);
-    Await.until(TIMEOUT, "the copy", () -> node.run("test", "-e", "/run/held").ok());
+    Await.until(TIMEOUT, "the copy", () -> node.run("pgrep", "-xf", PAUSE).ok());
+    node.shell("rm /usr/local/hold && sync -f /usr/local");
     assertEquals("", stack.container(node, "app"));
   }
 
