@@ -114,7 +114,7 @@ class RealGlusterContractTest extends GlusterContract {
   @Test
   void fillsNewBrickAfterOutdatedClientChangedRoot() {
     NodePorts first = volume().getFirst();
-    // A client with a fixed volfile stands for one that has not yet received the new brick.
+    // A client with a fixed volfile simulates one that has not yet received the new brick.
     lab.node("pi1")
         .shell(
             """
