@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
@@ -20,10 +21,13 @@ import org.personalcontainers.core.spec.ShareSpec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
+import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.ShareStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 
@@ -232,6 +236,14 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public void predict(PredictedState state) {
       state.updateHost(node, host -> host.glusterd(HostStatus.GlusterdUnit.CONFIGURED));
+      // Debian installs glusterd stopped, so a new node reports its pool only after this step.
+      if (state.status(node).pool().ifKnown().isEmpty()
+          && !state.ledger().peers().containsKey(node)) {
+        var pool = new GlusterPool(new PeerId("(new peer " + node + ")"), new TreeMap<>());
+        state.update(
+            node,
+            status -> status.withPool(Fact.known(pool)).withVolumes(Fact.known(new TreeMap<>())));
+      }
     }
   }
 

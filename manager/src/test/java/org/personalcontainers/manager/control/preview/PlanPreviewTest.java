@@ -27,6 +27,27 @@ class PlanPreviewTest {
     assertEquals(1, managers(preview.outcome()) % 2);
   }
 
+  @Test
+  void includesVolumeIfGlusterdHasNeverRun() {
+    PlanningInput input = FreshNodes.input(3);
+    TreeMap<NodeName, Observation> observations = new TreeMap<>();
+    for (NodeName node : input.observations().keySet()) {
+      NodeStatus status =
+          FreshNodes.status(node)
+              .withPool(Fact.unknown("stopped"))
+              .withVolumes(Fact.unknown("stopped"));
+      observations.put(node, new Observation.Reachable(status, List.of()));
+    }
+
+    PlanPreview preview =
+        ValidatingPlanner.previewAndValidate(
+            new PlanningInput(input.spec(), observations, input.ledger()));
+
+    assertEquals(List.of(), preview.remaining().waiting());
+    assertEquals(
+        input.spec().storage().volumes().keySet(), preview.outcome().ledger().volumes().keySet());
+  }
+
   /** Two system disks were written from one image on which glusterd had already run. */
   @Test
   void reportsClonedPeerUuid() {
