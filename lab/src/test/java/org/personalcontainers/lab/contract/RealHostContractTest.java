@@ -134,6 +134,7 @@ class RealHostContractTest extends HostContract {
   @Test
   void glusterdIsConfiguredFromFirstStart() {
     NodePorts node = nodes.fresh(1).getFirst();
+    lab.node(node.name()).output("systemctl", "enable", "--now", "glusterd");
     assertEquals(HostStatus.GlusterdUnit.CONFIGURED, awaitKnown(node.host()::status).glusterd());
     String hasOption = "grep -q max-port=24135 /proc/$(systemctl show -P MainPID glusterd)/cmdline";
     eventually(() -> lab.node(node.name()).run("sh", "-c", hasOption).ok());

@@ -187,7 +187,10 @@ class RealStackContractTest extends StackContract {
   @Test
   void acceptsWhoamiStack() throws IOException {
     NodePorts node = manager();
-    assertDone(() -> node.docker().create(PROXY));
+    // In a cluster, the manager replaces this name with that of a network from its pool.
+    var isolated =
+        new SwarmNetwork.Overlay(new NetworkName("proxy_isolated"), Optional.empty(), true, false);
+    assertDone(() -> node.docker().create(isolated));
     VariableValues values = VariableValues.plain(Map.of("WHOAMI_DOMAIN", "whoami.lab.test"));
     deployAndAwait(node, render(Files.readString(Path.of("../stacks/whoami/stack.yml")), values));
     awaitTaskError(node, new ServiceName("whoami"), "cannot pull image traefik/whoami:");
