@@ -88,6 +88,7 @@ class RealKernelTest {
                 sleep 1
               done
           volumes: [/opt/docker/writer:/data]
+          logging: {driver: journald}
           deploy:
             placement: {constraints: [node.hostname == pi4]}
       """;
@@ -236,8 +237,7 @@ class RealKernelTest {
 
     assertEquals(SystemState.RUNNING, vm.reboot());
 
-    List<String> log = vm.output("docker", "logs", writer).lines().toList();
-    System.out.println(log);
+    List<String> log = logOf(writer);
     assertTrue(log.getLast().startsWith("stopping-"), log::toString);
     assertTrue(log.stream().allMatch(line -> line.matches("[a-z0-9-]+")), log::toString);
     assertRecovered(writer, log);
@@ -347,8 +347,13 @@ class RealKernelTest {
   }
 
   private List<String> awaitWrites(String writer) {
-    await("five writes", () -> vm.output("docker", "logs", writer).lines().count() >= 5);
-    return vm.output("docker", "logs", writer).lines().toList();
+    await("five writes", () -> logOf(writer).size() >= 5);
+    return logOf(writer);
+  }
+
+  /** Reads the journal, because Swarm can remove the container when its node returns. */
+  private List<String> logOf(String writer) {
+    return vm.output("journalctl", "-q", "-o", "cat", "CONTAINER_ID=" + writer).lines().toList();
   }
 
   private void assertRecovered(String oldWriter, List<String> acknowledged) {
