@@ -1,6 +1,8 @@
 package org.personalcontainers.lab.real;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The privileges of a node's container: everything except setting the clock and resource limits,
@@ -8,11 +10,10 @@ import java.util.List;
  * itself a container.
  */
 final class ContainerPrivileges {
-  static final List<String> RUN_OPTIONS =
+  private static final List<String> DROPPED = List.of("sys_resource", "sys_time");
+  private static final List<String> RUN_OPTIONS =
       List.of(
           "--cap-add=ALL",
-          "--cap-drop=SYS_RESOURCE",
-          "--cap-drop=SYS_TIME",
           "--security-opt=seccomp=unconfined",
           "--security-opt=apparmor=unconfined",
           "--security-opt=systempaths=unconfined",
@@ -26,4 +27,20 @@ final class ContainerPrivileges {
           "--stop-signal=SIGRTMIN+3");
 
   private ContainerPrivileges() {}
+
+  /**
+   * If the host lacks a capability, Docker 20 fails unless it is dropped, and later versions fail
+   * if it is.
+   */
+  static List<String> runOptions(LabDockerEngine engine) {
+    String version = engine.docker("version", "--format", "{{.Server.Version}}").output();
+    String hostPrivileges = HostCommand.of("setpriv", "--dump").output();
+    List<String> options = new ArrayList<>(RUN_OPTIONS);
+    for (String capability : DROPPED) {
+      if (version.startsWith("20.") || hostPrivileges.contains(capability)) {
+        options.add("--cap-drop=" + capability.toUpperCase(Locale.ROOT));
+      }
+    }
+    return options;
+  }
 }

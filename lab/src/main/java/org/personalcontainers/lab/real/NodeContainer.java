@@ -64,7 +64,7 @@ record NodeContainer(LabHome home, LabName lab, NodeSlot slot, LabSubnet subnet,
     arguments.addAll(List.of("--hostname", slot.name().value()));
     arguments.addAll(
         List.of("--network", LabNetwork.nameFor(lab), "--ip", subnet.address(slot.host())));
-    arguments.addAll(ContainerPrivileges.RUN_OPTIONS);
+    arguments.addAll(ContainerPrivileges.runOptions(engine()));
     arguments.addAll(List.of("--device", disks.attachSystem() + ":/dev/sys"));
     switch (brickDisk) {
       case ATTACHED -> arguments.addAll(List.of("--device", disks.attachBrick() + ":/dev/brick"));
