@@ -1,5 +1,6 @@
 package org.personalcontainers.core.plan;
 
+import org.personalcontainers.core.operation.JobId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +32,12 @@ public final class PlanBuilder {
   private final Map<Claim, Step> planned = new HashMap<>();
   private final Map<Claim, List<Step>> running = new HashMap<>();
   private final List<Step> runningDisruptions = new ArrayList<>();
+  private final List<JobId> disruptingJobs;
   private Optional<Step> disruption = Optional.empty();
 
   public PlanBuilder(PlanningInput input) {
     this.input = input;
+    this.disruptingJobs = input.disruptingJobs();
     input.observations().values().forEach(this::addRunningJobs);
   }
 
@@ -153,7 +156,7 @@ public final class PlanBuilder {
   }
 
   private Optional<Reason> disruptingJob(Step step) {
-    return input.disruptingJobs().stream()
+    return disruptingJobs.stream()
         .filter(_ -> step.impact() != Impact.SAFE)
         .findFirst()
         .map(job -> new Reason.Prerequisite("job " + job + " to finish"));
