@@ -40,7 +40,7 @@ record BlockVolumeBench(RealLab lab, RealNode client) {
       """
       /entrypoint.sh postgres >&2 &
       export PGUSER=postgres PGDATABASE=postgres
-      until pg_isready -q; do kill -0 $!; sleep 0.2; done
+      until pg_isready -q -h 127.0.0.1; do kill -0 $!; sleep 0.2; done
       pgbench --initialize --quiet
       pgbench --transactions $1 > /result
       awk -v count=$1 '/^tps/ { print 1000 * count / $3 }' /result
