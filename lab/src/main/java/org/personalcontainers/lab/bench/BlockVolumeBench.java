@@ -151,9 +151,8 @@ record BlockVolumeBench(RealLab lab, RealNode client) {
     client.output("rm", missed);
     return String.format(
         Locale.ROOT,
-        "Heal of a %d MiB block volume under load: %.0f s, %.1f MiB/s. Budget: it finishes.",
-        HEAL_MIB,
-        seconds,
-        HEAL_MIB / seconds);
+        "Heal of %d MiB under load: %.0f s after the boot. Budget: it finishes.",
+        HEAL_MIB / 4,
+        seconds);
   }
 }
