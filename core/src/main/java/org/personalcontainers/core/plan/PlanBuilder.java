@@ -1,6 +1,5 @@
 package org.personalcontainers.core.plan;
 
-import org.personalcontainers.core.operation.JobId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.MountStatus;
