@@ -29,8 +29,8 @@ final class ContainerPrivileges {
   private ContainerPrivileges() {}
 
   /**
-   * If the host lacks a capability, Docker 20 fails unless it is dropped, and later versions fail
-   * if it is.
+   * Docker's versions differ on a capability that the host lacks: Docker 20 starts the container
+   * only with {@code --cap-drop} for it, and Docker 26 only without.
    */
   static List<String> runOptions(LabDockerEngine engine) {
     String version = engine.docker("version", "--format", "{{.Server.Version}}").output();
