@@ -36,6 +36,7 @@ stacks:
   - StackFilesOnNodesTest lab=three
   - HealthGateOnNodesTest lab=three
   - StartOrderOnNodesTest lab=three
+  - ServiceDiscoveryOnNodesTest lab=three
   - ExecOnNodesTest
 
 apps:

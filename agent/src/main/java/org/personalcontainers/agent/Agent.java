@@ -19,6 +19,7 @@ import org.personalcontainers.agent.block.LoopDevices;
 import org.personalcontainers.agent.docker.ContainerStopper;
 import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
+import org.personalcontainers.agent.docker.UnregisteredTaskRestarter;
 import org.personalcontainers.agent.docker.registry.ImagePuller;
 import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
 import org.personalcontainers.agent.doctor.LinkSpeedEndpoints;
@@ -143,6 +144,7 @@ public final class Agent implements AutoCloseable {
   private final LinuxHost host;
   private final NetworkMonitor networkMonitor;
   private final DockerEventWatcher events;
+  private final PeriodicTask registrationCheck;
   private final HostFactCollector hostFacts;
   private final UsageEndpoint usage;
   private final ImagePuller images;
@@ -183,7 +185,9 @@ public final class Agent implements AutoCloseable {
     this.uploads = new UploadEndpoint(paths.root(), host::mounts);
     this.recorder = new StepRecorder(log);
     this.jobs = createScheduler(gluster, host);
-    this.events = new DockerEventWatcher(paths.dockerSocket(), this::wake);
+    this.registrationCheck =
+        new PeriodicTask("restart unregistered tasks", UnregisteredTaskRestarter.GRACE_PERIOD, log);
+    this.events = new DockerEventWatcher(paths.dockerSocket(), this::wake, registrationCheck::wake);
     this.usage = new UsageEndpoint(paths.root(), paths.dockerSocket());
     this.images =
         new ImagePuller(
@@ -294,8 +298,7 @@ public final class Agent implements AutoCloseable {
     agent.joinService.start();
     agent.login.resume();
     // A mount can come up without a step, for example at boot. Containers that started earlier do
-    // not
-    // see it, and the manager cannot detect this, because the node looks healthy.
+    // not see it, and the manager cannot detect this, because the node looks healthy.
     PeriodicTask.every(
         MOUNT_CHECK_INTERVAL,
         "restart containers with stale mounts",
@@ -310,6 +313,9 @@ public final class Agent implements AutoCloseable {
         new RepluggedDeviceRestarter(
                 new NodeFileSystem(paths.root()), new ContainerStopper(paths.dockerSocket()), log)
             ::run);
+    agent.registrationCheck.start(
+        UnregisteredTaskRestarter.GRACE_PERIOD,
+        new UnregisteredTaskRestarter(paths.dockerSocket(), System::nanoTime, log)::run);
     agent.prometheusFiles().start(log);
     if (paths.isRealHost()) {
       Thread.ofVirtual().name("network-monitor").start(agent.networkMonitor::run);

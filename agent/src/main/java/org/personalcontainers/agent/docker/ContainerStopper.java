@@ -118,16 +118,27 @@ public final class ContainerStopper {
     boolean alwaysRestarts =
         policy.path("Condition").asText("any").equals("any")
             && policy.path("MaxAttempts").asInt() == 0;
-    boolean isJob = spec.path("Mode").has("ReplicatedJob") || spec.path("Mode").has("GlobalJob");
+
     String id = service.path("ID").asText();
     if (!alwaysRestarts
-        && !isJob
-        && !spec.path("Labels").has(JobSchedule.LABEL)
+        && !isJob(spec)
         && lacksTasks(id, spec.at("/Mode/Replicated/Replicas").asInt(Integer.MAX_VALUE))) {
       ObjectNode template = spec.withObject("/TaskTemplate");
       template.put("ForceUpdate", template.path("ForceUpdate").asLong() + 1);
       api.post("/services/" + id + "/update?version=" + SwarmNodeMapper.version(service), spec);
     }
+  }
+
+  /** Returns false on a worker, which cannot read services. */
+  boolean isJob(String service) {
+    return api.get("/services/" + service) instanceof DockerApiResponse.Ok(JsonNode json)
+        && isJob(json.path("Spec"));
+  }
+
+  private static boolean isJob(JsonNode spec) {
+    return spec.path("Mode").has("ReplicatedJob")
+        || spec.path("Mode").has("GlobalJob")
+        || spec.path("Labels").has(JobSchedule.LABEL);
   }
 
   private boolean lacksTasks(String service, int replicas) {

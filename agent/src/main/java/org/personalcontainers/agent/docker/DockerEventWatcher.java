@@ -45,11 +45,13 @@ public final class DockerEventWatcher {
 
   private final DockerApiClient api;
   private final Runnable wake;
+  private final Runnable onHealthyContainer;
   private final List<String> unhealthy = new ArrayList<>();
 
-  public DockerEventWatcher(Path socket, Runnable wake) {
+  public DockerEventWatcher(Path socket, Runnable wake, Runnable onHealthyContainer) {
     this.api = new DockerApiClient(socket, MAX_BACKOFF);
     this.wake = wake;
+    this.onHealthyContainer = onHealthyContainer;
   }
 
   /** Adds the last containers that failed their health check. */
@@ -116,6 +118,8 @@ public final class DockerEventWatcher {
     public void onNext(Event event) {
       if (event.getType() != CONTAINER) {
         wake.run();
+      } else if ("health_status: healthy".equals(event.getAction())) {
+        onHealthyContainer.run();
       } else if ("health_status: unhealthy".equals(event.getAction())) {
         Optional.ofNullable(event.getActor())
             .map(EventActor::getId)

@@ -131,12 +131,14 @@ class DockerCommandsTest {
         """;
     daemon.stubOpenStream(request, "HTTP/1.1 200 OK\r\n\r\n" + event);
     Semaphore wakes = new Semaphore(0);
-    DockerEventWatcher events = new DockerEventWatcher(socket, wakes::release);
+    Semaphore healthy = new Semaphore(0);
+    DockerEventWatcher events = new DockerEventWatcher(socket, wakes::release, healthy::release);
     Thread watcher = Thread.startVirtualThread(events::run);
     assertTrue(wakes.tryAcquire(3, 30, TimeUnit.SECONDS), daemon.requests().toString());
     NodeStatus status =
         events.withUnhealthyContainers(NodeStatus.builder(new NodeName("pi1")).build());
     assertEquals(Optional.of(List.of("c2")), status.unhealthyContainers());
+    assertEquals(1, healthy.availablePermits());
     assertEquals(List.of(request), daemon.requests());
     watcher.interrupt();
     watcher.join();
