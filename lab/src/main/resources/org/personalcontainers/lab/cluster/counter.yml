@@ -6,6 +6,9 @@ services:
     image: @IMAGE@
     secrets: [counter-password]
     stop_signal: SIGKILL
+    # While the database is away, Docker forwards its name. Without the internet, that hangs for
+    # seconds and prolongs the measured outage. This address refuses at once.
+    dns: 127.0.0.1
     environment: {VERSION: "1"}
     volumes: ["/opt/docker/services/${PCCTL_STACK}/files:/files", "@APP_MOUNT@"]
     entrypoint:
