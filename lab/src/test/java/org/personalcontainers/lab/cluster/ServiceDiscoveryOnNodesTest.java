@@ -22,7 +22,7 @@ class ServiceDiscoveryOnNodesTest {
           command: [sleep, 1d]
           stop_grace_period: 1s
           healthcheck: {test: "true", interval: 1s}
-          deploy: {placement: {constraints: [node.hostname == %s]}}
+          deploy: {placement: {constraints: [node.hostname == @NODE@]}}
         server:
           <<: *service
           healthcheck: {test: test ! -e /state/wait, interval: 1s, start_period: 1h, start_interval: 1s}
@@ -38,7 +38,7 @@ class ServiceDiscoveryOnNodesTest {
     RealNode leader = lab.nodes().stream().filter(it -> isLeader(it)).findFirst().orElseThrow();
     RealNode node = lab.nodes().stream().filter(it -> !isLeader(it)).findFirst().orElseThrow();
     LabStack stack = new LabStack(lab, "election");
-    stack.deploy(FILE.formatted(node));
+    stack.deploy(FILE.replace("@NODE@", node.toString()));
     String client = stack.container(node, "client");
 
     node.shell("touch " + WAIT_FILE + " && docker kill " + stack.container(node, "server"));
