@@ -23,7 +23,7 @@ public final class UnregisteredTaskRestarter {
   /** Docker normally registers a task within milliseconds of its health check. */
   public static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
-  /** A container that becomes healthy starts a pass, so this only covers lost events. */
+  /** Docker's health events start a pass. This timer is the fallback for a missed event. */
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
