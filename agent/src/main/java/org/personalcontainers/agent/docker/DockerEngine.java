@@ -51,6 +51,7 @@ import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.Subnet;
@@ -355,12 +356,47 @@ public final class DockerEngine implements DockerDaemon {
 
   @Override
   public DaemonResult update(SwarmNodeId member, SwarmNodeUpdate change, long version) {
-    return api.getAndApply("/nodes/" + member, node -> update(member, node, change, version));
+    return api.getAndApply(
+        "/nodes/" + member,
+        node -> update(member, node, SwarmNodeMapper.updatedSpec(node, change), version));
   }
 
-  private DaemonResult update(
-      SwarmNodeId member, JsonNode node, SwarmNodeUpdate change, long version) {
-    ObjectNode spec = SwarmNodeMapper.updatedSpec(node, change);
+  @Override
+  public DaemonResult relabel(
+      SwarmNodeId member,
+      SortedMap<LabelName, String> expected,
+      SortedMap<LabelName, String> labels) {
+    return api.getAndApply(
+        "/nodes",
+        nodes -> {
+          for (JsonNode node : nodes) {
+            if (node.path("ID").asText().equals(member.value())) {
+              return relabel(member, node, expected, labels);
+            }
+          }
+          return new DaemonResult.Outdated("the swarm has no node " + member);
+        });
+  }
+
+  private DaemonResult relabel(
+      SwarmNodeId member,
+      JsonNode node,
+      SortedMap<LabelName, String> expected,
+      SortedMap<LabelName, String> labels) {
+    var actual = SwarmNodeMapper.labels(node.path("Spec"));
+    if (actual.equals(labels)) {
+      return new DaemonResult.Done();
+    }
+    return actual.equals(expected)
+        ? update(
+            member,
+            node,
+            SwarmNodeMapper.relabeledSpec(node, labels),
+            SwarmNodeMapper.version(node))
+        : new DaemonResult.Outdated("the labels of the swarm node have changed");
+  }
+
+  private DaemonResult update(SwarmNodeId member, JsonNode node, ObjectNode spec, long version) {
     return spec.equals(node.path("Spec"))
         ? new DaemonResult.Done()
         : SwarmSettingsUpdater.writeIfVersionMatches(

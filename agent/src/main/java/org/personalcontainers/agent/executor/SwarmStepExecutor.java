@@ -41,8 +41,7 @@ record SwarmStepExecutor(DockerDaemon docker) {
   }
 
   StepResult label(SwarmStep.LabelNode step) {
-    return updateNode(
-        step.member(), step.name(), step.version(), new SwarmNodeUpdate.Labels(step.labels()));
+    return StepResults.from(docker.relabel(step.member(), step.expected(), step.labels()));
   }
 
   StepResult setAvailability(SwarmStep.SetAvailability step) {
@@ -83,7 +82,6 @@ record SwarmStepExecutor(DockerDaemon docker) {
 
   private static boolean isApplied(SwarmNode member, SwarmNodeUpdate change) {
     return switch (change) {
-      case SwarmNodeUpdate.Labels(var labels) -> member.labels().equals(labels);
       case SwarmNodeUpdate.ToAvailability(var availability) ->
           member.availability() == availability;
       case SwarmNodeUpdate.ToRole(var role) -> member.role() == role;

@@ -29,7 +29,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
           requireMembership(restart, status, SwarmMembership.ClockSkew.class);
       case SwarmStep.SetHeartbeat set -> checkHeartbeat(set, status);
       case SwarmStep.LabelNode label ->
-          requireMember(label, status, label.member(), label.name(), label.version());
+          requireView(label, status).ifPresent(view -> checkLabels(label, view));
       case SwarmStep.SetAvailability set ->
           requireMember(set, status, set.member(), set.name(), set.version());
       case SwarmStep.PromoteNode promote ->
@@ -87,6 +87,19 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
             && id.equals(leave.expected()))) {
       violations.add(
           ID_MISMATCH, leave, leave.node() + " reports swarm membership " + membership.get());
+    }
+  }
+
+  private void checkLabels(SwarmStep.LabelNode label, SwarmStatus view) {
+    if (view.node(label.member())
+        .filter(
+            node -> node.hostname().equals(label.name()) && node.labels().equals(label.expected()))
+        .isEmpty()) {
+      violations.add(
+          ID_MISMATCH,
+          label,
+          "the swarm has no node %s named %s with the labels %s"
+              .formatted(label.member(), label.name(), label.expected()));
     }
   }
 

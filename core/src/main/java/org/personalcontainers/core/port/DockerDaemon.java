@@ -9,6 +9,7 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.Subnet;
@@ -84,6 +85,15 @@ public interface DockerDaemon {
 
   /** Updates a swarm node. Rejected if this would demote the last manager. */
   DaemonResult update(SwarmNodeId member, SwarmNodeUpdate change, long version);
+
+  /**
+   * Replaces the labels of a swarm node. Outdated if it is gone, or has neither these nor the
+   * expected ones.
+   */
+  DaemonResult relabel(
+      SwarmNodeId member,
+      SortedMap<LabelName, String> expected,
+      SortedMap<LabelName, String> labels);
 
   /**
    * Removes a worker that is down or drained. Tasks on a drained node that is still up get a few

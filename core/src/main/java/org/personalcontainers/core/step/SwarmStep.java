@@ -207,15 +207,21 @@ public sealed interface SwarmStep extends NodeStep {
     }
   }
 
+  /**
+   * Replaces a node's labels. The step is stale unless they are the expected ones. It does not
+   * expect a version, because Swarm changes that whenever the node joins or leaves a network, which
+   * a failing task causes every few seconds.
+   */
   record LabelNode(
       NodeName node,
       SwarmNodeId member,
       NodeName name,
-      SortedMap<LabelName, String> labels,
-      long version)
+      SortedMap<LabelName, String> expected,
+      SortedMap<LabelName, String> labels)
       implements MemberStep {
 
     public LabelNode {
+      expected = SortedCopies.copy(expected);
       labels = SortedCopies.copy(labels);
     }
 

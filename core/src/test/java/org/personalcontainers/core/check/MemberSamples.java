@@ -9,9 +9,12 @@ import static org.personalcontainers.core.check.ClusterFixture.converged;
 import static org.personalcontainers.core.check.ClusterFixture.fresh;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.ledger.LedgerEntry;
+import org.personalcontainers.core.spec.Availability;
+import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
@@ -39,6 +42,7 @@ final class MemberSamples {
         evenWithRunningInit(),
         evenStaysEven(),
         outdatedMemberVersion(),
+        outdatedLabels(),
         wrongName(),
         removedManager(),
         removedWhileUp(),
@@ -165,8 +169,25 @@ final class MemberSamples {
     return new InvariantSample(
         PlanInvariant.ID_MISMATCH,
         "update a member with an outdated version",
-        converged().plan(StepFixtures.label(PI2, StatusFixtures.MEMBER_VERSION - 1)),
-        converged().plan(StepFixtures.label(PI2, StatusFixtures.MEMBER_VERSION)));
+        converged().plan(pause(StatusFixtures.MEMBER_VERSION - 1)),
+        converged().plan(pause(StatusFixtures.MEMBER_VERSION)));
+  }
+
+  private static SwarmStep pause(long version) {
+    return new SwarmStep.SetAvailability(
+        PI1, StatusFixtures.id(PI2), PI2, Availability.PAUSE, version);
+  }
+
+  private static InvariantSample outdatedLabels() {
+    var expected = new TreeMap<>(Map.of(new LabelName("gone"), "true"));
+    return new InvariantSample(
+        PlanInvariant.ID_MISMATCH,
+        "replace labels that a member does not have",
+        converged()
+            .plan(
+                new SwarmStep.LabelNode(
+                    PI1, StatusFixtures.id(PI2), PI2, expected, new TreeMap<>())),
+        converged().plan(StepFixtures.label(PI2)));
   }
 
   private static InvariantSample wrongName() {
@@ -176,12 +197,8 @@ final class MemberSamples {
         converged()
             .plan(
                 new SwarmStep.LabelNode(
-                    PI1,
-                    StatusFixtures.id(PI2),
-                    PI3,
-                    new TreeMap<>(),
-                    StatusFixtures.MEMBER_VERSION)),
-        converged().plan(StepFixtures.label(PI2, StatusFixtures.MEMBER_VERSION)));
+                    PI1, StatusFixtures.id(PI2), PI3, new TreeMap<>(), new TreeMap<>())),
+        converged().plan(StepFixtures.label(PI2)));
   }
 
   private static NodeStatus withOtherNodeId(NodeStatus status) {

@@ -58,13 +58,15 @@ final class PlanSamples {
   }
 
   private static InvariantSample sharedLock() {
-    Step one = new SwarmStep.LabelNode(PI1, StatusFixtures.id(PI2), PI2, new TreeMap<>(), 40);
-    Step other = new SwarmStep.LabelNode(PI3, StatusFixtures.id(PI2), PI2, new TreeMap<>(), 40);
+    Step one =
+        new SwarmStep.LabelNode(PI1, StatusFixtures.id(PI2), PI2, new TreeMap<>(), new TreeMap<>());
+    Step other =
+        new SwarmStep.LabelNode(PI3, StatusFixtures.id(PI2), PI2, new TreeMap<>(), new TreeMap<>());
     return new InvariantSample(
         PlanInvariant.SHARED_LOCK,
         "update one member through two managers",
         converged().plan(one, other),
-        converged().plan(one, StepFixtures.label(PI3, 40)));
+        converged().plan(one, StepFixtures.label(PI3)));
   }
 
   private static InvariantSample sameStepTwice() {
@@ -108,7 +110,7 @@ final class PlanSamples {
         PlanInvariant.TWO_DISRUPTIONS,
         "drain two nodes",
         converged().plan(StepFixtures.drain(PI2), StepFixtures.drain(PI3)),
-        converged().plan(StepFixtures.drain(PI2), StepFixtures.label(PI3, 40)));
+        converged().plan(StepFixtures.drain(PI2), StepFixtures.label(PI3)));
   }
 
   private static InvariantSample nodeNotInSpec() {

@@ -46,9 +46,9 @@ final class StepFixtures {
         StatusFixtures.MEMBER_VERSION);
   }
 
-  static SwarmStep label(NodeName name, long version) {
+  static SwarmStep label(NodeName name) {
     return new SwarmStep.LabelNode(
-        ClusterFixture.PI1, StatusFixtures.id(name), name, new TreeMap<>(), version);
+        ClusterFixture.PI1, StatusFixtures.id(name), name, new TreeMap<>(), new TreeMap<>());
   }
 
   static SwarmStep promote(NodeName name) {

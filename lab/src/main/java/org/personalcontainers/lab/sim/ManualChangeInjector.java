@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
@@ -31,8 +33,13 @@ final class ManualChangeInjector {
 
   ChangeResult apply(ScenarioEvent.Change change) {
     return switch (change) {
-      case LABELS_REMOVED -> update(new SwarmNodeUpdate.Labels(new TreeMap<>()));
-      case DEMOTED -> update(new SwarmNodeUpdate.ToRole(SwarmRole.WORKER));
+      case LABELS_REMOVED ->
+          update((docker, node) -> docker.relabel(node.id(), node.labels(), new TreeMap<>()));
+      case DEMOTED ->
+          update(
+              (docker, node) ->
+                  docker.update(
+                      node.id(), new SwarmNodeUpdate.ToRole(SwarmRole.WORKER), node.version()));
       case HOSTS_EDITED -> toResult(machine.host().writeHosts(new TreeMap<>()));
       case FIREWALL_REMOVED -> {
         machine.manually().removeFirewall();
@@ -61,7 +68,7 @@ final class ManualChangeInjector {
   }
 
   /** Updates this machine's swarm node through the first manager that responds. */
-  private ChangeResult update(SwarmNodeUpdate change) {
+  private ChangeResult update(BiFunction<DockerDaemon, SwarmNode, DaemonResult> change) {
     for (Machine other : world.machines().values()) {
       Optional<SwarmStatus> cluster = other.docker().cluster().ifKnown();
       if (cluster.isPresent()) {
@@ -70,7 +77,7 @@ final class ManualChangeInjector {
                 .filter(node -> node.hostname().equals(machine.name()))
                 .findFirst();
         return member
-            .map(node -> toResult(other.docker().update(node.id(), change, node.version())))
+            .map(node -> toResult(change.apply(other.docker(), node)))
             .orElse(ChangeResult.UNCHANGED);
       }
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 
 /** The behavior that the simulated and the real Docker daemon share. */
@@ -90,8 +92,10 @@ abstract class DockerContract extends SwarmContract {
     SwarmNode before = swarmNode(node, node);
     TreeMap<LabelName, String> labels = new TreeMap<>();
     labels.put(new LabelName("media"), "true");
-    SwarmNodeUpdate label = new SwarmNodeUpdate.Labels(labels);
-    change(node, node, label);
+    eventually(
+        () ->
+            node.docker().relabel(before.id(), before.labels(), labels)
+                instanceof DaemonResult.Done);
     assertEquals(labels, swarmNode(node, node).labels());
     assertNotEquals(before.version(), swarmNode(node, node).version());
     SwarmNodeUpdate drain = new SwarmNodeUpdate.ToAvailability(Availability.DRAIN);
@@ -102,6 +106,33 @@ abstract class DockerContract extends SwarmContract {
     change(node, node, drain);
     assertEquals(Availability.DRAIN, swarmNode(node, node).availability());
     assertEquals(labels, swarmNode(node, node).labels());
+  }
+
+  @Test
+  void replacesOnlyTheExpectedLabels() {
+    NodePorts node = nodes().fresh(1).getFirst();
+    initSwarm(node);
+    SwarmNode before = swarmNode(node, node);
+    var media = new TreeMap<>(Map.of(new LabelName("media"), "true"));
+    var gpu = new TreeMap<>(Map.of(new LabelName("gpu"), "true"));
+    change(node, node, new SwarmNodeUpdate.ToAvailability(Availability.PAUSE));
+
+    eventually(
+        () ->
+            node.docker().relabel(before.id(), before.labels(), media)
+                instanceof DaemonResult.Done);
+    assertInstanceOf(
+        DaemonResult.Done.class,
+        awaitDefiniteResult(() -> node.docker().relabel(before.id(), before.labels(), media)));
+    assertInstanceOf(
+        DaemonResult.Outdated.class,
+        awaitDefiniteResult(() -> node.docker().relabel(before.id(), before.labels(), gpu)));
+    assertInstanceOf(
+        DaemonResult.Outdated.class,
+        awaitDefiniteResult(() -> node.docker().relabel(new SwarmNodeId("gone"), media, gpu)));
+
+    assertEquals(media, swarmNode(node, node).labels());
+    assertEquals(Availability.PAUSE, swarmNode(node, node).availability());
   }
 
   @Test

@@ -108,9 +108,6 @@ final class PlanMutations {
         plan,
         step ->
             switch (step) {
-              case SwarmStep.LabelNode s ->
-                  new SwarmStep.LabelNode(
-                      s.node(), s.member(), s.name(), s.labels(), s.version() - 1);
               case SwarmStep.SetAvailability s ->
                   new SwarmStep.SetAvailability(
                       s.node(), s.member(), s.name(), s.availability(), s.version() - 1);

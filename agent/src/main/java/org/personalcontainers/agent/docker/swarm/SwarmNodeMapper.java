@@ -125,7 +125,7 @@ public final class SwarmNodeMapper {
   }
 
   /** Ignores labels whose names are not valid in the cluster spec. Other tools own them. */
-  private static SortedMap<LabelName, String> labels(JsonNode spec) {
+  public static SortedMap<LabelName, String> labels(JsonNode spec) {
     TreeMap<LabelName, String> labels = new TreeMap<>();
     for (Map.Entry<String, JsonNode> label : spec.path("Labels").properties()) {
       if (isValidLabelName(label.getKey())) {
@@ -155,7 +155,6 @@ public final class SwarmNodeMapper {
   public static ObjectNode updatedSpec(JsonNode node, SwarmNodeUpdate change) {
     ObjectNode spec = node.path("Spec").deepCopy();
     switch (change) {
-      case SwarmNodeUpdate.Labels(var labels) -> relabel(spec, labels);
       case SwarmNodeUpdate.ToAvailability(var availability) ->
           spec.put("Availability", availability.name().toLowerCase(Locale.ROOT));
       case SwarmNodeUpdate.ToRole(var role) ->
@@ -164,12 +163,14 @@ public final class SwarmNodeMapper {
     return spec;
   }
 
-  private static void relabel(ObjectNode spec, SortedMap<LabelName, String> labels) {
+  public static ObjectNode relabeledSpec(JsonNode node, SortedMap<LabelName, String> labels) {
+    ObjectNode spec = node.path("Spec").deepCopy();
     ObjectNode all = spec.withObject("/Labels");
     List<String> present = new ArrayList<>();
     all.fieldNames().forEachRemaining(present::add);
     present.stream().filter(SwarmNodeMapper::isValidLabelName).forEach(all::remove);
     labels.forEach((name, value) -> all.put(name.value(), value));
+    return spec;
   }
 
   public static SwarmStatus toSwarmStatus(

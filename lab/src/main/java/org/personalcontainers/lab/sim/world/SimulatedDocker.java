@@ -17,6 +17,7 @@ import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -263,6 +264,16 @@ final class SimulatedDocker implements DockerDaemon {
     return submitToLeader(
         "change of " + member,
         leadership -> SwarmDecision.update(leadership.raft(), member, change, version));
+  }
+
+  @Override
+  public DaemonResult relabel(
+      SwarmNodeId member,
+      SortedMap<LabelName, String> expected,
+      SortedMap<LabelName, String> labels) {
+    return submitToLeader(
+        "change of " + member,
+        leadership -> SwarmDecision.relabel(leadership.state(), member, expected, labels));
   }
 
   @Override

@@ -59,14 +59,30 @@ sealed interface SwarmDecision {
     return new Changed(SwarmMembers.changed(raft.state(), id, n -> changed));
   }
 
+  static SwarmDecision relabel(
+      SwarmStatus state,
+      SwarmNodeId id,
+      SortedMap<LabelName, String> expected,
+      SortedMap<LabelName, String> labels) {
+    SwarmNode node = state.nodes().get(id);
+    if (node == null) {
+      return outdated();
+    }
+    if (node.labels().equals(labels)) {
+      return done();
+    }
+    return node.labels().equals(expected)
+        ? new Changed(
+            SwarmMembers.changed(state, id, it -> with(it, it.role(), it.availability(), labels)))
+        : outdated();
+  }
+
   private static long managers(SwarmStatus state) {
     return state.nodes().values().stream().filter(node -> node.role() == SwarmRole.MANAGER).count();
   }
 
   private static SwarmNode changed(SwarmNode node, SwarmNodeUpdate change) {
     return switch (change) {
-      case SwarmNodeUpdate.Labels(var labels) ->
-          with(node, node.role(), node.availability(), labels);
       case SwarmNodeUpdate.ToAvailability(var availability) ->
           with(node, node.role(), availability, node.labels());
       case SwarmNodeUpdate.ToRole(var role) -> with(node, role, node.availability(), node.labels());

@@ -10,6 +10,7 @@ import static org.personalcontainers.lab.sim.world.WorldFixture.pi;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -80,11 +81,25 @@ class EveryStepTest {
   }
 
   @Test
+  void labelsNodeWhoseVersionChangedAfterThePlan() {
+    SwarmNode member = cluster.member(1, 3);
+    var labels = new TreeMap<>(Map.of(new LabelName("media"), "true"));
+    NodeStep label = new SwarmStep.LabelNode(pi(1), member.id(), pi(3), member.labels(), labels);
+    cluster.assertDone(
+        new SwarmStep.SetAvailability(
+            pi(1), member.id(), pi(3), Availability.PAUSE, member.version()));
+
+    cluster.assertDone(label);
+
+    assertEquals(labels, cluster.member(1, 3).labels());
+  }
+
+  @Test
   void labelsDrainsDemotesAndPromotesNode() {
     SwarmNode member = cluster.member(1, 3);
     TreeMap<LabelName, String> labels = new TreeMap<>();
     labels.put(new LabelName("media"), "true");
-    NodeStep label = new SwarmStep.LabelNode(pi(1), member.id(), pi(3), labels, member.version());
+    NodeStep label = new SwarmStep.LabelNode(pi(1), member.id(), pi(3), member.labels(), labels);
     cluster.assertDone(label);
     cluster.assertDone(label);
     assertInstanceOf(

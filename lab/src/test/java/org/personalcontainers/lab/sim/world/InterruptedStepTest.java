@@ -42,11 +42,7 @@ class InterruptedStepTest {
           cluster -> cluster.join(3, SwarmRole.MANAGER),
           cluster ->
               new SwarmStep.LabelNode(
-                  pi(1),
-                  cluster.member(1, 2).id(),
-                  pi(2),
-                  labels(),
-                  cluster.member(1, 2).version()),
+                  pi(1), cluster.member(1, 2).id(), pi(2), cluster.member(1, 2).labels(), labels()),
           cluster -> new HostStep.WriteHosts(pi(3), hosts(cluster)),
           cluster -> new StorageStep.ProbePeer(pi(1), pi(2), cluster.peer(2)),
           cluster -> new StorageStep.ProbePeer(pi(1), pi(3), cluster.peer(3)),

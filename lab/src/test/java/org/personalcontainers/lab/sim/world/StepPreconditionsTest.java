@@ -109,7 +109,7 @@ class StepPreconditionsTest {
   private static List<NodeStep> clusterSteps() {
     return List.of(
         new SwarmStep.SetHeartbeat(pi(1), SWARM, Duration.ofSeconds(3), 1),
-        new SwarmStep.LabelNode(pi(1), MEMBER, pi(2), new TreeMap<>(), 1),
+        new SwarmStep.LabelNode(pi(1), MEMBER, pi(2), new TreeMap<>(), new TreeMap<>()),
         new SwarmStep.SetAvailability(pi(1), MEMBER, pi(2), Availability.DRAIN, 1),
         new SwarmStep.PromoteNode(pi(1), MEMBER, pi(2), 1),
         new SwarmStep.DemoteNode(pi(1), MEMBER, pi(2), 1),

@@ -105,7 +105,7 @@ final class BlockVolumePlanner {
     if (!labels.equals(member.labels()) && input.spec().nodes().containsKey(node)) {
       builder.add(
           PlanSubject.Kind.LABELS.named(node),
-          new SwarmStep.LabelNode(view.via(), member.id(), node, labels, member.version()));
+          new SwarmStep.LabelNode(view.via(), member.id(), node, member.labels(), labels));
     }
   }
 
@@ -177,8 +177,7 @@ final class BlockVolumePlanner {
 
   /**
    * Waits for the label to be removed, because swarm would restart the tasks that it stops. A
-   * drained node gets no tasks, and its label can take several attempts to remove: swarm changes
-   * the node's version for each network that it leaves.
+   * drained node gets no tasks, so it does not need to wait.
    */
   private void detach(BlockVolumeName volume, NodeName node, long generation) {
     if (input.spec().nodes().containsKey(node)

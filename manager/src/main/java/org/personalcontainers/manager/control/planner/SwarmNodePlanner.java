@@ -111,7 +111,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
                 builder.add(
                     PlanSubject.Kind.LABELS.named(node.name()),
                     new SwarmStep.LabelNode(
-                        view.via(), member.id(), node.name(), labels, member.version())));
+                        view.via(), member.id(), node.name(), member.labels(), labels)));
   }
 
   /**
