@@ -1,6 +1,7 @@
 package org.personalcontainers.agent.executor;
 
 import java.util.function.Function;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.spec.NodeName;
@@ -14,6 +15,8 @@ import org.personalcontainers.core.step.SwarmStep;
 
 /** Executes steps that change the swarm's settings and nodes. */
 record SwarmStepExecutor(DockerDaemon docker) {
+  private static final int LABEL_ATTEMPTS = 5;
+
   /** Runs the action if this node is a swarm manager of the swarm with the given ID. */
   static StepResult withSwarm(
       DockerDaemon docker, SwarmId swarmId, Function<SwarmStatus, StepResult> action) {
@@ -40,8 +43,14 @@ record SwarmStepExecutor(DockerDaemon docker) {
     return StepResults.from(docker.setHeartbeat(step.heartbeat(), step.version()));
   }
 
+  /** The node can also change between the read and the write. Each attempt compares the labels. */
   StepResult label(SwarmStep.LabelNode step) {
-    return StepResults.from(docker.relabel(step.member(), step.expected(), step.labels()));
+    for (int attempt = 1; ; attempt++) {
+      DaemonResult result = docker.relabel(step.member(), step.expected(), step.labels());
+      if (!(result instanceof DaemonResult.Outdated) || attempt == LABEL_ATTEMPTS) {
+        return StepResults.from(result);
+      }
+    }
   }
 
   StepResult setAvailability(SwarmStep.SetAvailability step) {
