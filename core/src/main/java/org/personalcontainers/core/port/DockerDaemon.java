@@ -87,8 +87,8 @@ public interface DockerDaemon {
   DaemonResult update(SwarmNodeId member, SwarmNodeUpdate change, long version);
 
   /**
-   * Replaces the labels of a swarm node. Outdated if it is gone, or has neither these nor the
-   * expected ones.
+   * Replaces the labels of a swarm node. Returns Outdated if the node is gone, or if its current
+   * labels equal neither {@code expected} nor {@code labels}.
    */
   DaemonResult relabel(
       SwarmNodeId member,

@@ -208,9 +208,8 @@ public sealed interface SwarmStep extends NodeStep {
   }
 
   /**
-   * Replaces a node's labels. The step is stale unless they are the expected ones. It does not
-   * expect a version, because Swarm changes that whenever the node joins or leaves a network, which
-   * a failing task causes every few seconds.
+   * Replaces a node's labels. The step is stale if they have changed since it was planned. It
+   * ignores the node's version, which changes every few seconds while a task keeps failing.
    */
   record LabelNode(
       NodeName node,
