@@ -30,6 +30,7 @@ import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.gluster.host.BrickChecksumCalculator;
 import org.personalcontainers.gluster.host.BrickImage;
 import org.personalcontainers.gluster.host.HealJobs;
+import org.personalcontainers.gluster.host.MountSwitchJob;
 import org.personalcontainers.gluster.host.SplitBrainJobs;
 import org.personalcontainers.transport.disk.IoErrorText;
 
@@ -188,6 +189,7 @@ public final class BackgroundJobMain implements JobContext {
             new HealJobs(context.runner(), context::progress).lookUpFiles(lookUp);
         case BackgroundJob.AwaitHeal heal ->
             new HealJobs(context.runner(), context::progress).awaitHeal(heal);
+        case BackgroundJob.AwaitMounts job -> new MountSwitchJob(context.runner(), job).run();
         case BackgroundJob.SaveVersions save ->
             new SplitBrainJobs(Path.of("/"), context.runner(), context::progress).save(save);
         case BackgroundJob.OverwriteVersions overwrite ->

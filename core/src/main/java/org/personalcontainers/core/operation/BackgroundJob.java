@@ -231,6 +231,14 @@ public sealed interface BackgroundJob {
     }
   }
 
+  /** Waits until all mounts of the volume on the node write to a new brick too. */
+  record AwaitMounts(VolumeName volume, HostPath brick) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "confirm that the mounts of volume " + volume + " use the new brick";
+    }
+  }
+
   /** Reboots the node, unless it has another boot ID by now. */
   record Reboot(String bootId) implements BackgroundJob {
     @Override

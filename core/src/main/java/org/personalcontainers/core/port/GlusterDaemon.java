@@ -97,7 +97,9 @@ public interface GlusterDaemon {
       VolumeName volume, String oldHost, BrickLocation oldBrick, BrickLocation newBrick);
 
   /**
-   * Adds empty bricks as further replicas. Rejected if the volume has an arbiter.
+   * Adds empty bricks as further replicas. Rejected if the volume has an arbiter. Turns off {@link
+   * GlusterVolume#SELF_HEAL_OPTION} first; the caller turns it on when all mounts use the new
+   * bricks. For a volume with one brick, it must run on that brick's node.
    *
    * @param replicas the number of bricks afterwards
    */

@@ -25,6 +25,9 @@ public record GlusterVolume(
     SortedMap<String, String> options,
     Fact<Integer> pendingHeals,
     Optional<SortedSet<PeerId>> selfHealOffline) {
+  /** The option that pauses healing while a brick is added. */
+  public static final String SELF_HEAL_OPTION = "cluster.self-heal-daemon";
+
   public GlusterVolume {
     bricks = List.copyOf(bricks);
     options = SortedCopies.copy(options);

@@ -3,6 +3,7 @@ package org.personalcontainers.lab.drill;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.Operation;
@@ -18,6 +19,26 @@ final class MoveBrickDrill implements Drill {
 
   /** The lab mounts the brick disk at /gluster, so this directory is on the other disk. */
   private static final String TARGET = "/srv/bricks";
+
+  /**
+   * Holds back the volfile with the first new brick from the mount, while it overwrites a file in
+   * place. If the brick misses a write, the comparison of the checksums fails the move.
+   */
+  private static final String DELAY_VOLFILE =
+      """
+      set -e
+      head -c 4096 /dev/zero > /opt/docker/overwritten
+      pid=$(pgrep -f '^[^ ]*glusterfs .* /opt/docker$')
+      port=$(ss -tnpH dport = :24007 | awk "/pid=$pid,/"' {sub(".*:", "", $4); print $4; exit}')
+      nft "table inet delay { chain input { type filter hook input priority -10;
+        tcp sport 24007 tcp dport $port tcp flags & psh != 0 drop; }; }"
+      trap 'nft delete table inet delay' EXIT
+      until grep -q ^count=4 /var/lib/glusterd/vols/docker/info; do sleep 0.2; done
+      for offset in $(seq 40); do
+        printf x | dd of=/opt/docker/overwritten bs=1 seek="$offset" conv=notrunc,fsync status=none
+        sleep 0.25
+      done
+      """;
 
   @Override
   public String name() {
@@ -37,7 +58,14 @@ final class MoveBrickDrill implements Drill {
       refusesSmallDisk(context, node);
 
       List<String> before = bricks.list();
+      CompletableFuture<String> delay =
+          CompletableFuture.supplyAsync(
+              () -> context.node("pi2").outputWithin(TIMEOUT, "sh", "-c", DELAY_VOLFILE),
+              Thread::startVirtualThread);
       change(context, node, "bricks: " + TARGET, 0);
+      delay.join();
+      String written = node.shell("tr -cd x < /opt/docker/overwritten").strip();
+      context.check(written.length() == 40, written.length() + " of 40 overwrites were kept");
       context.check(
           bricks.list().stream().filter(b -> b.contains(":" + TARGET)).count() == 3,
           "the bricks were not moved: " + bricks.list());

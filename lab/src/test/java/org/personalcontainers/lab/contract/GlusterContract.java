@@ -45,7 +45,7 @@ abstract class GlusterContract extends PoolContract {
 
   abstract boolean isMountResponsive(NodePorts node);
 
-  private static BrickLocation brick(NodePorts node, int number) {
+  static BrickLocation brick(NodePorts node, int number) {
     return new BrickLocation(node.name(), ROOT, number, new BrickId(node.name() + "-" + number));
   }
 
@@ -237,6 +237,12 @@ abstract class GlusterContract extends PoolContract {
     replaceBrick(nodes.get(2), first);
   }
 
+  final void resumeHealing(NodePorts node) {
+    assertDone(
+        () ->
+            node.gluster().set(DATA, new TreeMap<>(Map.of(GlusterVolume.SELF_HEAL_OPTION, "on"))));
+  }
+
   @Test
   void changesReplicaCountAndArbiter() {
     List<NodePorts> nodes = volume();
@@ -244,6 +250,9 @@ abstract class GlusterContract extends PoolContract {
     List<BrickLocation> fourth = createBricks(List.of(first), 2);
     assertDone(() -> first.gluster().addBricks(DATA, fourth, 4, 0));
     eventually(() -> brickIs(first, 3, Brick.State.ONLINE));
+    assertEquals("off", volume(first).options().get(GlusterVolume.SELF_HEAL_OPTION));
+    assertRejected(() -> first.gluster().heal(DATA));
+    resumeHealing(first);
     assertDone(() -> first.gluster().heal(DATA));
     eventually(() -> volume(first).pendingHeals().equals(Fact.known(0)));
 

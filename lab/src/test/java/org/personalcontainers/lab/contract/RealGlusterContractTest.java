@@ -7,13 +7,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.gluster.host.GlusterCliAdapter;
+import org.personalcontainers.gluster.host.MountSwitchJob;
+import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;
+import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
 /** Runs the Gluster contract against the real daemons. */
@@ -119,9 +126,8 @@ class RealGlusterContractTest extends GlusterContract {
         .shell(
             """
             set -e
-            mkdir /mnt/data/idle /mnt/data/busy /mnt/old
+            mkdir -p /mnt/data/idle /mnt/data/busy /mnt/old
             echo kept > /mnt/data/idle/file
-            gluster volume heal data disable
             cp /var/lib/glusterd/vols/data/trusted-data.tcp-fuse.vol /run/old.vol
             glusterfs -f /run/old.vol --xlator-option=data-replicate-0.optimistic-change-log=off /mnt/old
             """);
@@ -134,12 +140,72 @@ class RealGlusterContractTest extends GlusterContract {
     lab.nodes()
         .forEach(node -> nodes.eventually(TIMEOUT, () -> !node.run("test", "-e", rootEntry).ok()));
     lab.node("pi1").shell("echo new > /mnt/data/busy/file");
-    lab.node("pi1").shell("gluster volume heal data enable");
+    resumeHealing(first);
 
     nodes.eventually(TIMEOUT, () -> isHealthyAfterHeal(first));
 
     assertEquals(
         "kept", lab.node("pi1").output("cat", "/gluster/volumes/data/brick.2/idle/file").strip());
+  }
+
+  @Test
+  void newBrickGetsWritesOfOutdatedClient() throws Exception {
+    NodePorts first = volume().getFirst();
+    List<BrickLocation> added = createBricks(List.of(first), 2);
+    overwriteThroughOutdatedClient(
+        first, added.getFirst(), () -> first.gluster().addBricks(DATA, added, 4, 0));
+  }
+
+  @Test
+  void secondBrickGetsWritesOfOutdatedClientEvenIfOptionIsNotSet() throws Exception {
+    List<NodePorts> members = volume();
+    NodePorts first = members.getFirst();
+    resumeHealing(first);
+    List<BrickLocation> others = List.of(brick(members.get(1), 1), brick(members.get(2), 1));
+    assertDone(() -> first.gluster().removeBricks(DATA, others, 1, Map.of()));
+    CommandRunner real = new NsenterProcessRunner(lab.node("pi1"));
+    CommandRunner failing =
+        (timeout, argv, input) ->
+            argv.contains("set")
+                ? new CommandRunner.Aborted("interrupted")
+                : real.run(timeout, argv, input);
+    GlusterCliAdapter gluster = new GlusterCliAdapter(first.name(), failing, Duration.ZERO);
+    List<BrickLocation> added = createBricks(List.of(members.get(1)), 2);
+    overwriteThroughOutdatedClient(
+        first, added.getFirst(), () -> gluster.addBricks(DATA, added, 2, 0));
+  }
+
+  /** A client with a fixed volfile never learns of the new brick. */
+  private void overwriteThroughOutdatedClient(
+      NodePorts first, BrickLocation added, Supplier<DaemonResult> addBrick) throws Exception {
+    RealNode node = lab.node("pi1");
+    node.shell(
+        """
+        set -e
+        mkdir -p /mnt/old
+        cp /var/lib/glusterd/vols/data/trusted-data.tcp-fuse.vol /run/old.vol
+        glusterfs -f /run/old.vol --fs-display-name=pi1:/data /mnt/old
+        echo old > /mnt/old/file
+        """);
+    MountSwitchJob job =
+        new MountSwitchJob(
+            new NsenterProcessRunner(node), new BackgroundJob.AwaitMounts(DATA, added.path()));
+    try {
+      assertEquals(List.of("/mnt/data", "/mnt/old"), job.outdatedMounts());
+      assertDone(addBrick);
+      // A self-heal daemon that is not paused copies the file in this time.
+      Await.elapse(Duration.ofSeconds(10));
+      node.shell("echo new 1<> /mnt/old/file && sync /mnt/old/file");
+      assertEquals(List.of("/mnt/old"), job.outdatedMounts());
+    } finally {
+      node.output("umount", "/mnt/old");
+    }
+    job.run();
+    resumeHealing(first);
+
+    nodes.eventually(TIMEOUT, () -> isHealthyAfterHeal(first));
+
+    assertEquals("new", lab.node(added.node()).output("cat", added.path() + "/file").strip());
   }
 
   @Test

@@ -4,15 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -23,6 +28,10 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BrickId;
+import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
@@ -107,6 +116,29 @@ final class BrickChangeSimulationTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"OTHER_NODE", "ONLY_BRICK_TO_OTHER_NODE"})
+  void healsOnlyAfterAllNodesHaveCheckedTheirMounts(Change change) {
+    Set<NodeName> checked = new HashSet<>();
+    List<Integer> checkedAtHeal = new ArrayList<>();
+
+    run(
+        1,
+        change.before,
+        List.of(edit(0, change.after)),
+        step -> {
+          switch (step) {
+            case HostStep.StartJob(var node, _, BackgroundJob.AwaitMounts _) -> checked.add(node);
+            case StorageStep.SetVolumeOptions set
+                when set.options().containsKey(GlusterVolume.SELF_HEAL_OPTION) ->
+                checkedAtHeal.add(checked.size());
+            default -> {}
+          }
+        });
+
+    assertEquals(Set.of(4), Set.copyOf(checkedAtHeal));
+  }
+
   @Test
   void returnsToOldBricksIfChangeIsReverted() {
     for (long delay = 1_000; delay < 40_000; delay += 6_000) {
@@ -158,6 +190,11 @@ final class BrickChangeSimulationTest {
   }
 
   private static Simulation.Result run(long seed, VolumeSpec volume, List<ScheduledEvent> events) {
+    return run(seed, volume, events, _ -> {});
+  }
+
+  private static Simulation.Result run(
+      long seed, VolumeSpec volume, List<ScheduledEvent> events, Consumer<Step> planned) {
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>();
     IntStream.rangeClosed(1, 4).mapToObj(SpecGenerator::plain).forEach(n -> nodes.put(n.name(), n));
     ClusterSpec spec =
@@ -168,7 +205,15 @@ final class BrickChangeSimulationTest {
             .build();
     Scenario scenario = new Scenario(spec, events, events.getLast().time() + 30_000);
     Simulation.Result result =
-        Simulation.run(seed, scenario, new Planner()::plan, RunHistory.Tracing.ON);
+        Simulation.run(
+            seed,
+            scenario,
+            input -> {
+              var plan = new Planner().plan(input);
+              plan.steps().forEach(planned);
+              return plan;
+            },
+            RunHistory.Tracing.ON);
     if (result.outcome() instanceof Outcome.Failed) {
       result.history().forEach(System.out::println);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
@@ -19,6 +20,7 @@ final class VolumeOperations {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final GlusterCli gluster;
+  private final CommandRunner runner;
   private final VolumeInspector inspector;
   private final GlusterdRestarter restarter;
   private final HostsFileCheck hostsFile;
@@ -32,6 +34,7 @@ final class VolumeOperations {
       NodeName node,
       CommandRunner runner) {
     this.gluster = gluster;
+    this.runner = runner;
     this.inspector = inspector;
     this.restarter = restarter;
     this.hostsFile = new HostsFileCheck(runner);
@@ -187,11 +190,13 @@ final class VolumeOperations {
     return result;
   }
 
+  /**
+   * Healing need not pause: the new brick gets the ID of the old one, for which outdated mounts
+   * keep recording the missed writes.
+   */
   DaemonResult replace(
       VolumeName volume, String oldHost, BrickLocation old, BrickLocation replacement) {
-    return attach(
-        volume,
-        List.of(replacement),
+    List<String> command =
         List.of(
             "volume",
             "replace-brick",
@@ -199,13 +204,17 @@ final class VolumeOperations {
             oldHost + ":" + old.path(),
             brick(replacement),
             "commit",
-            "force"));
+            "force");
+    return attach(List.of(replacement), () -> changeBricks(volume, command));
   }
 
   DaemonResult addBricks(
       VolumeName volume, List<BrickLocation> bricks, int replicas, int arbiters) {
+    List<String> command = resizeCommand("add-brick", volume, bricks, Map.of(), replicas, arbiters);
+    HealPause pause = new HealPause(gluster, runner, volume);
     return attach(
-        volume, bricks, resizeCommand("add-brick", volume, bricks, Map.of(), replicas, arbiters));
+        bricks,
+        () -> pause.pauseAnd(replicas - bricks.size(), () -> changeBricks(volume, command)));
   }
 
   DaemonResult removeBricks(
@@ -234,9 +243,8 @@ final class VolumeOperations {
     return command;
   }
 
-  private DaemonResult attach(VolumeName volume, List<BrickLocation> bricks, List<String> command) {
-    return findBlocker(bricks)
-        .orElseGet(() -> localBricks.syncAfter(changeBricks(volume, command), bricks));
+  private DaemonResult attach(List<BrickLocation> bricks, Supplier<DaemonResult> change) {
+    return findBlocker(bricks).orElseGet(() -> localBricks.syncAfter(change.get(), bricks));
   }
 
   /**

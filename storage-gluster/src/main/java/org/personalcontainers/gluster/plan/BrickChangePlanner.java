@@ -81,6 +81,8 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     List<BrickLocation> surplus = surplus();
     if (bricks.replicas().stream().noneMatch(bricks.changes()::isTrusted)) {
       steps.fail("no brick of volume " + volume() + " is known to have all files");
+    } else if (bricks.hasNewBrick() && bricks.isHealPaused()) {
+      resumeHealing(bricks.changes().unverified().getLast());
     } else if (!bricks.changes().adding().isEmpty()) {
       add(bricks.changes().adding().getFirst());
     } else if (!discarded.isEmpty()) {
@@ -97,6 +99,35 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
       steps.progress("preparing a new brick", 0, 0);
       nextNode().filter(_ -> isHealthy()).ifPresent(this::recordAddition);
     }
+  }
+
+  /** A file that is copied earlier would miss the writes of a mount with the old list of bricks. */
+  private void resumeHealing(BrickLocation added) {
+    BackgroundJob job = new BackgroundJob.AwaitMounts(volume(), added.path());
+    String name = "switch-" + volume() + "-" + added.number();
+    String phase = "connecting the mounts to the new brick";
+    List<OperationSteps.NodeJob> jobs =
+        context().input().spec().nodes().keySet().stream()
+            .filter(this::isRunning)
+            .map(node -> new OperationSteps.NodeJob(node, name, job))
+            .toList();
+    if (steps.awaitJobs(phase, jobs).isPresent()) {
+      steps.progress(phase, jobs.size(), jobs.size());
+      context()
+          .pool()
+          .coordinator()
+          .filter(this::canRunOn)
+          .map(bricks::resumeHealing)
+          .ifPresent(steps::add);
+    }
+  }
+
+  /** The mounts of a node keep working while its agent is down. */
+  private boolean isRunning(NodeName node) {
+    return context().input().status(node).isPresent()
+        || bricks.created().bricks().stream()
+            .anyMatch(
+                brick -> brick.node().equals(node) && bricks.isOnline(bricks.actual(), brick));
   }
 
   /** Returns the replicas beyond the count in the spec. A superseded one is removed first. */
@@ -185,7 +216,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     switch (context().directoryAt(location)) {
       case DirectoryState.Ready(boolean complete) when complete -> {
         NodeName executor = firstNode();
-        if (isHealthy() && (arbiter || fits(location)) && canRunOn(executor)) {
+        if (isHealthy() && (arbiter || fits(location)) && canRunOn(executor) && canPauseHealing()) {
           steps.add(
               new StorageStep.AddBricks(
                   executor,
@@ -199,6 +230,12 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
       case DirectoryState.InUse _, DirectoryState.Foreign _ -> retryElsewhere(location);
       default -> steps.add(new StorageStep.CreateBrick(location.node(), volume(), location));
     }
+  }
+
+  /** The step that resumes healing after a failed attempt must not undo the next pause. */
+  private boolean canPauseHealing() {
+    return !bricks.isHealPaused()
+        && context().runningStep(StorageStep.SetVolumeOptions.class::isInstance).isEmpty();
   }
 
   /** Fails the operation if the new brick would fill its disk. */

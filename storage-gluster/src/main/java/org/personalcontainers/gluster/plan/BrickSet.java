@@ -1,7 +1,9 @@
 package org.personalcontainers.gluster.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.personalcontainers.core.ledger.BrickChanges;
 import org.personalcontainers.core.ledger.BrickLocation;
@@ -124,6 +126,27 @@ record BrickSet(
   boolean isRecorded(GlusterVolume report) {
     return report.bricks().size() == created.bricks().size()
         && created.bricks().stream().allMatch(brick -> has(report, brick));
+  }
+
+  /** Returns whether Gluster has a brick that is not verified yet. */
+  boolean hasNewBrick() {
+    return !changes().unverified().isEmpty()
+        || changes().adding().stream().anyMatch(brick -> has(actual, brick));
+  }
+
+  /** If the addition of the second brick was interrupted, healing is paused without the option. */
+  boolean isHealPaused() {
+    String value = actual.options().get(GlusterVolume.SELF_HEAL_OPTION);
+    int count = actual.bricks().size();
+    return value == null ? count == 2 && hasNewBrick() : count > 1 && value.equals("off");
+  }
+
+  StorageStep resumeHealing(NodeName executor) {
+    return new StorageStep.SetVolumeOptions(
+        executor,
+        actual.name(),
+        actual.id(),
+        new TreeMap<>(Map.of(GlusterVolume.SELF_HEAL_OPTION, "on")));
   }
 
   Optional<Step> runningChange() {

@@ -62,8 +62,8 @@ record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation
   }
 
   /**
-   * Gluster does not track a write by a client that does not know the new brick yet, or a healed
-   * file that a power cut removes.
+   * A client that does not know the new brick yet can remove a file from the heal index, and a
+   * power cut can remove a healed file.
    */
   private boolean repair() {
     BrickLocation source = bricks.getFirst();
@@ -144,7 +144,7 @@ record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation
             .filter(path -> listings.stream().map(files -> files.get(path)).distinct().count() > 1)
             .limit(MAX_EXAMPLES)
             .collect(joining(", "));
-    return "the files in %s differ%s; nothing was deleted; write those files again through %s, or check the disks for errors"
+    return "the files in %s differ%s; nothing was deleted; check the disks for errors; then stop the apps that use those files, and copy the intact versions from a brick directory to %s"
         .formatted(
             locations(), examples.isEmpty() ? "" : ", for example " + examples, volume.mount());
   }

@@ -98,6 +98,21 @@ record VolumeRepairPlanner(
       checkDisks(bricks);
     }
     planCommand(actual);
+    if (bricks.isHealPaused()) {
+      resumeHealing(bricks);
+    }
+  }
+
+  /** Resumes healing after a failed attempt to add a brick. Otherwise, the operation does that. */
+  private void resumeHealing(BrickSet bricks) {
+    if (bricks.hasNewBrick()) {
+      builder.waitFor(context.subject(), "all mounts to use the new brick; healing is paused");
+    } else if (bricks.confirmsNoChangeBy(created.bricks().getFirst().node())) {
+      command(bricks::resumeHealing).ifPresent(this::addCommand);
+    } else if (bricks.runningChange().isEmpty()) {
+      builder.waitFor(
+          context.subject(), "all Gluster nodes to report the same bricks; healing is paused");
+    }
   }
 
   /**
@@ -215,6 +230,7 @@ record VolumeRepairPlanner(
   private boolean needsHealing(GlusterVolume actual) {
     return actual.pendingHeals() instanceof Fact.Known<Integer>(Integer pending)
         && pending > 0
+        && !new BrickSet(context, created, actual).isHealPaused()
         && created.bricks().stream()
             .allMatch(location -> context.directoryAt(location) instanceof DirectoryState.InUse)
         && actual.allBricksOnline();

@@ -57,7 +57,8 @@ final class SimJobs {
       case BackgroundJob.DescribeMachine _ -> new JobStatus.Succeeded("Simulated");
       case BackgroundJob.MeasureSync _, BackgroundJob.TestVolume _ ->
           new JobStatus.Succeeded("1000");
-      case BackgroundJob.SetMountServers _ -> new JobStatus.Succeeded("");
+      case BackgroundJob.SetMountServers _, BackgroundJob.AwaitMounts _ ->
+          new JobStatus.Succeeded("");
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();
         yield new JobStatus.Succeeded("");

@@ -2,6 +2,7 @@ package org.personalcontainers.lab.sim.world;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -304,6 +305,9 @@ final class SimVolumeCommands {
     return inTransaction(
         5_000,
         () -> {
+          // Gluster accepts the option only for a volume with several bricks.
+          boolean replicated = definition.bricks().size() > 1;
+          Definition before = replicated ? pauseHealing(name, definition) : definition;
           if (definition.arbiters() > 0) {
             return new DaemonResult.Rejected(
                 "Increasing replica count for arbiter volumes is not supported.");
@@ -312,7 +316,7 @@ final class SimVolumeCommands {
             return new DaemonResult.Rejected("Incorrect number of bricks supplied");
           }
           return disconnected(machine, locations)
-              .orElseGet(() -> claimAndAdd(name, definition, locations, arbiters));
+              .orElseGet(() -> claimAndAdd(name, before, locations, arbiters));
         });
   }
 
@@ -332,7 +336,17 @@ final class SimVolumeCommands {
       }
     }
     commit("new bricks of " + name, name, next);
+    if (definition.bricks().size() == 1) {
+      pauseHealing(name, next);
+    }
     return new DaemonResult.Done();
+  }
+
+  private Definition pauseHealing(VolumeName name, Definition definition) {
+    Definition paused =
+        definition.with(new TreeMap<>(Map.of(GlusterVolume.SELF_HEAL_OPTION, "off")));
+    commit("options of " + name, name, paused);
+    return paused;
   }
 
   DaemonResult removeBricks(
@@ -366,6 +380,9 @@ final class SimVolumeCommands {
           if (definition.bricks().size() == 1) {
             return new DaemonResult.Rejected(
                 "This command is supported for only volumes of replicate/disperse type.");
+          }
+          if (VolumeData.isHealPaused(definition)) {
+            return new DaemonResult.Rejected("Self-heal-daemon is disabled.");
           }
           world.volumeData().healNow(definition);
           return new DaemonResult.Done();

@@ -127,12 +127,16 @@ final class VolumeData {
     List<LiveBrick> live = live(host, name, definition);
     boolean hasSource =
         live.stream().anyMatch(l -> isUpToDate(l, data) && !definition.isArbiter(l.brickEntry()));
-    if (hasSource) {
+    if (hasSource && !isHealPaused(definition)) {
       live.stream()
           .filter(l -> l.key().equals(heal.brick()))
           .forEach(l -> store(name, l, data.total));
     }
     world.changed();
+  }
+
+  static boolean isHealPaused(Definition definition) {
+    return "off".equals(definition.options().get(GlusterVolume.SELF_HEAL_OPTION));
   }
 
   void healNow(Definition definition) {
