@@ -28,16 +28,6 @@ record HealPause(GlusterCli gluster, CommandRunner runner, VolumeName volume) {
   private static final String REMOVE_FILTER =
       "rm -f \"$filter\"; rmdir --ignore-fail-on-non-empty \"$directory\"";
 
-  /** Changes only the option's default. If a crash leaves the filter behind, it deletes itself. */
-  private static final String FILTER =
-      """
-      #!/bin/sh
-      [ -n "$(find "$0" -mmin -10)" ] || exec rm "$0"
-      case $1 in
-        */%s-shd.vol) sed -i 's/option self-heal-daemon enable/option self-heal-daemon off/' "$1" ;;
-      esac
-      """;
-
   /**
    * Pauses healing and adds the bricks. Healing stays paused, even if that fails.
    *
@@ -56,12 +46,24 @@ record HealPause(GlusterCli gluster, CommandRunner runner, VolumeName volume) {
     DaemonResult installed =
         ifDone(
             run("volume", "reset", volume.value(), GlusterVolume.SELF_HEAL_OPTION),
-            () -> changeFilter(INSTALL_FILTER, FILTER.formatted(volume)));
+            () -> changeFilter(INSTALL_FILTER, filter()));
     DaemonResult added = ifDone(installed, addBricks);
     if (ifDone(added, this::turnOff) instanceof DaemonResult.Done) {
       changeFilter(REMOVE_FILTER, "");
     }
     return added;
+  }
+
+  /** Changes only the option's default. If a crash leaves the filter behind, it deletes itself. */
+  private String filter() {
+    return """
+      #!/bin/sh
+      [ -n "$(find "$0" -mmin -10)" ] || exec rm "$0"
+      case $1 in
+        */%s-shd.vol) sed -i 's/option self-heal-daemon enable/option self-heal-daemon off/' "$1" ;;
+      esac
+      """
+        .formatted(volume);
   }
 
   private DaemonResult turnOff() {
