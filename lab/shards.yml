@@ -141,6 +141,7 @@ block-volumes:
 block-devices:
   - RealBlockDevicesContractTest
   - VolumeMoveOnNodesTest
+  - drill move-block-store
 
 block-volumes-vm:
   - BlockVolumeOnVmTest lab=vm

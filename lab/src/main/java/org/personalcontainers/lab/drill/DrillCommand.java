@@ -69,6 +69,7 @@ public final class DrillCommand implements Callable<Integer> {
           new HealthyLoadDrill(),
           new KilledBootstrapDrill(),
           new MoveBrickDrill(),
+          new MoveBlockStoreDrill(),
           new ReplaceNodeDrill(),
           new HostileNetworkDrill(),
           new LostQuorumDrill(true),

@@ -18,7 +18,7 @@ final class MoveBrickDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   /** The lab mounts the brick disk at /gluster, so this directory is on the other disk. */
-  private static final String TARGET = "/srv/bricks";
+  static final String TARGET = "/srv/bricks";
 
   /**
    * Holds back the volfile with the first new brick from the mount, while it overwrites a file in
@@ -62,7 +62,7 @@ final class MoveBrickDrill implements Drill {
           CompletableFuture.supplyAsync(
               () -> context.node("pi2").outputWithin(TIMEOUT, "sh", "-c", DELAY_VOLFILE),
               Thread::startVirtualThread);
-      change(context, node, "bricks: " + TARGET, 0);
+      change(context, node, docker("bricks: " + TARGET), 0);
       delay.join();
       String written = node.shell("tr -cd x < /opt/docker/overwritten").strip();
       context.check(written.length() == 40, written.length() + " of 40 overwrites were kept");
@@ -80,9 +80,9 @@ final class MoveBrickDrill implements Drill {
       bricks.verify(writer);
 
       String last = bricks.list().getLast().split(":", 2)[0];
-      change(context, node, "bricks: " + TARGET + ", replicas: 2, arbiter: " + last, 4);
+      change(context, node, docker("bricks: " + TARGET + ", replicas: 2, arbiter: " + last), 4);
       context.check(bricks.list().getLast().endsWith("(arbiter)"), "no arbiter: " + bricks.list());
-      change(context, node, "bricks: " + TARGET + ", replicas: 3", 0);
+      change(context, node, docker("bricks: " + TARGET + ", replicas: 3"), 0);
       context.check(
           bricks.list().stream().filter(b -> !b.endsWith("(arbiter)")).count() == 3,
           "the arbiter was not replaced: " + bricks.list());
@@ -96,7 +96,7 @@ final class MoveBrickDrill implements Drill {
   private static void refusesSmallDisk(DrillContext context, RealNode node) {
     node.shell(
         "head -c 2M /dev/urandom > /opt/docker/large && mkdir -p /srv/small && mount -t tmpfs -o size=1m small /srv/small");
-    CommandResult result = apply(node, "bricks: /srv/small", "--dry-run");
+    CommandResult result = apply(node, docker("bricks: /srv/small"), "--dry-run");
     node.shell("umount /srv/small");
     context.check(
         !result.ok() && result.err().contains("not enough space"),
@@ -104,10 +104,14 @@ final class MoveBrickDrill implements Drill {
     context.log(result.err().strip());
   }
 
+  private static String docker(String settings) {
+    return "docker: {" + settings + "}";
+  }
+
   /** The exit code 4 means that the change needs an approval. */
-  private static void change(DrillContext context, RealNode node, String settings, int exitCode) {
+  static void change(DrillContext context, RealNode node, String volumes, int exitCode) {
     long startNanos = System.nanoTime();
-    CommandResult result = apply(node, settings, "--yes");
+    CommandResult result = apply(node, volumes, "--yes");
     context.log(result.text().strip());
     context.check(
         result.exitCode() == exitCode,
@@ -128,16 +132,16 @@ final class MoveBrickDrill implements Drill {
       context.log(
           node.outputWithin(TIMEOUT, "pcctl", "operation", "show", id, "--watch", "--yes").strip());
     }
-    context.log("%s: done after %.1f s".formatted(settings, DrillContext.secondsSince(startNanos)));
+    context.log("%s: done after %.1f s".formatted(volumes, DrillContext.secondsSince(startNanos)));
   }
 
-  private static CommandResult apply(RealNode node, String settings, String option) {
+  private static CommandResult apply(RealNode node, String volumes, String option) {
     String yaml =
         node.output("pcctl", "cluster", "show", "--output", "yaml")
                 .replaceAll("(?m)^storage:.*\n(?: .*\n)*", "")
-            + "\nstorage: {volumes: {docker: {"
-            + settings
-            + "}}}\n";
+            + "\nstorage: {volumes: {"
+            + volumes
+            + "}}\n";
     return node.runWithin(
         TIMEOUT,
         "sh",

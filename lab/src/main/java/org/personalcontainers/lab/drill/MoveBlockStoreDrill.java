@@ -1,0 +1,41 @@
+package org.personalcontainers.lab.drill;
+
+import java.util.List;
+import org.personalcontainers.lab.cluster.BlockStoreProbe;
+import org.personalcontainers.lab.cluster.CommitLog.Writer;
+import org.personalcontainers.lab.cluster.DatabaseStack;
+
+/** Moves the bricks of the block store to another disk while two databases commit. */
+final class MoveBlockStoreDrill implements Drill {
+  @Override
+  public String name() {
+    return "move-block-store";
+  }
+
+  @Override
+  public String description() {
+    return "move the bricks under two running databases; no commit may fail or be lost";
+  }
+
+  @Override
+  public void run(DrillContext context) {
+    try (DatabaseStack databases =
+        DatabaseStack.deploy(context.lab(), DatabaseStack.SMALL_MIB, DatabaseStack.Load.LIGHT)) {
+      List<Writer> writers = databases.awaitCommits();
+      String volumes = "docker: {}, blocks: {bricks: " + MoveBrickDrill.TARGET + "}";
+      MoveBrickDrill.change(context, context.node("pi1"), volumes, 0);
+      context.log("longest pause of PostgreSQL: " + databases.takeLongestStall().toSeconds() + " s");
+      context.log(databases.verify());
+      databases.verifyUninterrupted(writers);
+
+      List<BlockStoreProbe.Copy> copies =
+          new BlockStoreProbe(context.lab()).copies(DatabaseStack.Database.POSTGRES.volume());
+      context.check(
+          copies.stream().allMatch(copy -> copy.path().startsWith(MoveBrickDrill.TARGET)),
+          "the bricks were not moved: " + copies);
+      DatabaseFailoverDrill.verifyCopies(context, databases);
+      databases.stack().remove();
+    }
+    context.awaitHealthy(System.nanoTime(), "bricks moved");
+  }
+}
