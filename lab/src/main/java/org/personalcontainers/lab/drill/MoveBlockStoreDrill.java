@@ -24,7 +24,8 @@ final class MoveBlockStoreDrill implements Drill {
       List<Writer> writers = databases.awaitCommits();
       String volumes = "docker: {}, blocks: {bricks: " + MoveBrickDrill.TARGET + "}";
       MoveBrickDrill.change(context, context.node("pi1"), volumes, 0);
-      context.log("longest pause of PostgreSQL: " + databases.takeLongestStall().toSeconds() + " s");
+      context.log(
+          "longest pause of PostgreSQL: " + databases.takeLongestStall().toSeconds() + " s");
       context.log(databases.verify());
       databases.verifyUninterrupted(writers);
 
