@@ -134,7 +134,7 @@ record BrickSet(
         || changes().adding().stream().anyMatch(brick -> has(actual, brick));
   }
 
-  /** If the addition of the second brick was interrupted, healing is paused without the option. */
+  /** A volfile filter pauses healing for the second brick, so the option may still be unset. */
   boolean isHealPaused() {
     String value = actual.options().get(GlusterVolume.SELF_HEAL_OPTION);
     int count = actual.bricks().size();

@@ -103,7 +103,7 @@ record VolumeRepairPlanner(
     }
   }
 
-  /** Resumes healing after a failed attempt to add a brick. Otherwise, the operation does that. */
+  /** Resumes healing if no brick was added. BrickChangePlanner resumes it for a new brick. */
   private void resumeHealing(BrickSet bricks) {
     if (bricks.hasNewBrick()) {
       builder.waitFor(context.subject(), "all mounts to use the new brick; healing is paused");
