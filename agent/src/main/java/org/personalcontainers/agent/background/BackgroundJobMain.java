@@ -32,6 +32,7 @@ import org.personalcontainers.gluster.host.BrickImage;
 import org.personalcontainers.gluster.host.HealJobs;
 import org.personalcontainers.gluster.host.MountSwitchJob;
 import org.personalcontainers.gluster.host.SplitBrainJobs;
+import org.personalcontainers.gluster.host.VolfileHold;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Runs one background job and stores its result. */
@@ -189,6 +190,10 @@ public final class BackgroundJobMain implements JobContext {
             new HealJobs(context.runner(), context::progress).lookUpFiles(lookUp);
         case BackgroundJob.AwaitHeal heal ->
             new HealJobs(context.runner(), context::progress).awaitHeal(heal);
+        case BackgroundJob.HoldMounts hold -> {
+          new VolfileHold(context.runner(), hold.volume()).start();
+          yield "";
+        }
         case BackgroundJob.AwaitMounts job -> new MountSwitchJob(context.runner(), job).run();
         case BackgroundJob.SaveVersions save ->
             new SplitBrainJobs(Path.of("/"), context.runner(), context::progress).save(save);

@@ -231,6 +231,14 @@ public sealed interface BackgroundJob {
     }
   }
 
+  /** Keeps the node's mounts on the current bricks until {@link AwaitMounts}, or for a minute. */
+  record HoldMounts(VolumeName volume) implements BackgroundJob {
+    @Override
+    public String description() {
+      return "prepare the mounts of volume " + volume + " for a new brick";
+    }
+  }
+
   /** Waits until all mounts of the volume on the node write to a new brick too. */
   record AwaitMounts(VolumeName volume, HostPath brick) implements BackgroundJob {
     @Override

@@ -29,7 +29,8 @@ public enum Impact {
       case BackgroundJob.SaveVersions _, BackgroundJob.SetMountServers _ -> SAFE;
       case BackgroundJob.MeasureData _, BackgroundJob.AwaitUnused _ -> SAFE;
       case BackgroundJob.DescribeMachine _, BackgroundJob.MeasureSync _ -> SAFE;
-      case BackgroundJob.TestVolume _, BackgroundJob.AwaitMounts _ -> SAFE;
+      case BackgroundJob.TestVolume _ -> SAFE;
+      case BackgroundJob.HoldMounts _, BackgroundJob.AwaitMounts _ -> SAFE;
       case BackgroundJob.CopyFiles _, BackgroundJob.SaveShards _ -> SAFE;
       // A restore only has its approval checked, because it must also run during a disruption.
       case BackgroundJob.Backup _ -> SAFE;

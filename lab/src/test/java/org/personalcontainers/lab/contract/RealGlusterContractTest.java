@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.gluster.host.MountSwitchJob;
+import org.personalcontainers.gluster.host.VolfileHold;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -173,6 +175,27 @@ class RealGlusterContractTest extends GlusterContract {
     List<BrickLocation> added = createBricks(List.of(members.get(1)), 2);
     overwriteThroughOutdatedClient(
         first, added.getFirst(), () -> gluster.addBricks(DATA, added, 2, 0));
+  }
+
+  @Test
+  void heldMountKeepsWritingAndSwitchesWhenReleased() throws Exception {
+    NodePorts first = volume().getFirst();
+    List<BrickLocation> added = createBricks(List.of(first), 2);
+    RealNode node = lab.node("pi1");
+    CommandRunner runner = new NsenterProcessRunner(node);
+    MountSwitchJob job =
+        new MountSwitchJob(runner, new BackgroundJob.AwaitMounts(DATA, added.getFirst().path()));
+
+    new VolfileHold(runner, DATA).start();
+    assertDone(() -> first.gluster().addBricks(DATA, added, 4, 0));
+    // A mount that is not held switches in this time.
+    Await.elapse(Duration.ofSeconds(5));
+    node.shell("echo held > /mnt/data/file && sync /mnt/data/file");
+    assertEquals(List.of("/mnt/data"), job.outdatedMounts());
+
+    job.run();
+    assertEquals("held", node.output("cat", "/mnt/data/file").strip());
+    assertFalse(node.output("nft", "list", "tables").contains("volfile"));
   }
 
   /** A client with a fixed volfile never learns of the new brick. */

@@ -140,6 +140,26 @@ final class BrickChangeSimulationTest {
   }
 
   @Test
+  void addsBrickOnlyAfterAllNodesHoldTheirMounts() {
+    Set<NodeName> held = new HashSet<>();
+    List<Integer> heldAtAddition = new ArrayList<>();
+
+    run(
+        1,
+        Change.OTHER_NODE.before,
+        List.of(edit(0, Change.OTHER_NODE.after)),
+        step -> {
+          switch (step) {
+            case HostStep.StartJob(var node, _, BackgroundJob.HoldMounts _) -> held.add(node);
+            case StorageStep.AddBricks _ -> heldAtAddition.add(held.size());
+            default -> {}
+          }
+        });
+
+    assertEquals(Set.of(4), Set.copyOf(heldAtAddition));
+  }
+
+  @Test
   void returnsToOldBricksIfChangeIsReverted() {
     for (long delay = 1_000; delay < 40_000; delay += 6_000) {
       List<ScheduledEvent> events = List.of(edit(0, onUsb(on(2, 3, 4))), edit(delay, on(1, 2, 3)));

@@ -16,6 +16,7 @@ public record MountSwitchJob(CommandRunner runner, BackgroundJob.AwaitMounts job
   private static final String ACTIVE_VOLFILE = "/.meta/graphs/active/volfile";
 
   public String run() throws IOException, InterruptedException {
+    new VolfileHold(runner, job.volume()).release();
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     for (List<String> mounts = outdatedMounts(); !mounts.isEmpty(); mounts = outdatedMounts()) {
       if (System.nanoTime() - deadline > 0) {

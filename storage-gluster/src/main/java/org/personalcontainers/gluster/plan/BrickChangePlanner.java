@@ -106,11 +106,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     BackgroundJob job = new BackgroundJob.AwaitMounts(volume(), added.path());
     String name = "switch-" + volume() + "-" + added.number();
     String phase = "connecting the mounts to the new brick";
-    List<OperationSteps.NodeJob> jobs =
-        context().input().spec().nodes().keySet().stream()
-            .filter(this::isRunning)
-            .map(node -> new OperationSteps.NodeJob(node, name, job))
-            .toList();
+    List<OperationSteps.NodeJob> jobs = onRunningNodes(name, job);
     if (steps.awaitJobs(phase, jobs).isPresent()) {
       steps.progress(phase, jobs.size(), jobs.size());
       context()
@@ -120,6 +116,23 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
           .map(bricks::resumeHealing)
           .ifPresent(steps::add);
     }
+  }
+
+  /** A mount that switches while add-brick still runs can lose its open files. */
+  private boolean holdMounts(BrickLocation added) {
+    String name = "hold-" + volume() + "-" + added.number();
+    return steps
+        .awaitJobs(
+            "preparing the mounts for the new brick",
+            onRunningNodes(name, new BackgroundJob.HoldMounts(volume())))
+        .isPresent();
+  }
+
+  private List<OperationSteps.NodeJob> onRunningNodes(String name, BackgroundJob job) {
+    return context().input().spec().nodes().keySet().stream()
+        .filter(this::isRunning)
+        .map(node -> new OperationSteps.NodeJob(node, name, job))
+        .toList();
   }
 
   /** The mounts of a node keep working while its agent is down. */
@@ -216,7 +229,11 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     switch (context().directoryAt(location)) {
       case DirectoryState.Ready(boolean complete) when complete -> {
         NodeName executor = firstNode();
-        if (isHealthy() && (arbiter || fits(location)) && canRunOn(executor) && canPauseHealing()) {
+        if (isHealthy()
+            && (arbiter || fits(location))
+            && canRunOn(executor)
+            && canPauseHealing()
+            && holdMounts(location)) {
           steps.add(
               new StorageStep.AddBricks(
                   executor,

@@ -57,7 +57,9 @@ final class SimJobs {
       case BackgroundJob.DescribeMachine _ -> new JobStatus.Succeeded("Simulated");
       case BackgroundJob.MeasureSync _, BackgroundJob.TestVolume _ ->
           new JobStatus.Succeeded("1000");
-      case BackgroundJob.SetMountServers _, BackgroundJob.AwaitMounts _ ->
+      case BackgroundJob.SetMountServers _,
+          BackgroundJob.HoldMounts _,
+          BackgroundJob.AwaitMounts _ ->
           new JobStatus.Succeeded("");
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();
