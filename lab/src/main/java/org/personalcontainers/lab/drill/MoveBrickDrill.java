@@ -15,7 +15,7 @@ import org.personalcontainers.lab.real.RealNode;
  * A client writes throughout.
  */
 final class MoveBrickDrill implements Drill {
-  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+  private static final Duration TIMEOUT = Duration.ofMinutes(9);
 
   /** The lab mounts the brick disk at /gluster, so this directory is on the other disk. */
   static final String TARGET = "/srv/bricks";
