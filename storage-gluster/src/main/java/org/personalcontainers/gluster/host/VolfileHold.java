@@ -3,6 +3,7 @@ package org.personalcontainers.gluster.host;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.VolumeName;
@@ -14,12 +15,17 @@ import org.personalcontainers.core.spec.VolumeName;
  */
 public record VolfileHold(CommandRunner runner, VolumeName volume) {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Pattern SOCKET =
+      Pattern.compile(":(?<port>\\d+) +\\S+:24007 .*?pid=(?<pid>\\d+),");
+
+  /** A mount's connection to glusterd, with its local port. */
+  private record Connection(String pid, String port) {}
 
   /** Drops the requests on the mounts' current connections to glusterd, for at most a minute. */
   public void start() throws IOException {
     String elements =
-        localPorts().stream()
-            .map(port -> "add element %s held { %s }\n".formatted(table(), port))
+        connections().stream()
+            .map(each -> "add element %s held { %s }\n".formatted(table(), each.port()))
             .collect(Collectors.joining());
     // A SYN means that another connection has taken over the port.
     replaceTable(
@@ -36,24 +42,25 @@ public record VolfileHold(CommandRunner runner, VolumeName volume) {
             .formatted(table(), elements));
   }
 
-  /** TCP sends the dropped requests again. */
+  /** SIGHUP makes a mount fetch its volfile at once. TCP alone would double the wait. */
   public void release() throws IOException {
     replaceTable("");
+    connections().forEach(each -> runner.run(TIMEOUT, List.of("kill", "-HUP", each.pid())));
   }
 
-  private List<String> localPorts() throws IOException {
-    List<String> owners =
+  private List<Connection> connections() throws IOException {
+    List<String> mounts =
         run(List.of("ps", "-eww", "-o", "pid=,args="), "")
             .lines()
             .map(line -> List.of(line.strip().split(" +")))
             .filter(this::isMount)
-            .map(process -> "pid=" + process.getFirst() + ",")
+            .map(List::getFirst)
             .toList();
-    return run(List.of("ss", "-Htnp", "state", "established", "dport", "=", ":24007"), "")
-        .lines()
-        .filter(line -> owners.stream().anyMatch(line::contains))
-        .map(line -> line.strip().split(" +")[2])
-        .map(local -> local.substring(local.lastIndexOf(':') + 1))
+    return SOCKET
+        .matcher(run(List.of("ss", "-Htnp", "state", "established", "dport", "=", ":24007"), ""))
+        .results()
+        .map(match -> new Connection(match.group("pid"), match.group("port")))
+        .filter(connection -> mounts.contains(connection.pid()))
         .toList();
   }
 
