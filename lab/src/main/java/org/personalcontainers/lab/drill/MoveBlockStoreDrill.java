@@ -7,6 +7,12 @@ import org.personalcontainers.lab.cluster.DatabaseStack;
 
 /** Moves the bricks of the block store to another disk while two databases commit. */
 final class MoveBlockStoreDrill implements Drill {
+  private static final String CLIENT_ERRORS =
+      """
+      grep -E '^signal received|^/.*[.]so|has not responded| W .fuse-' \
+      /var/log/glusterfs/*-clients-*_"$1".log | head -n 60
+      """;
+
   @Override
   public String name() {
     return "move-block-store";
@@ -14,7 +20,7 @@ final class MoveBlockStoreDrill implements Drill {
 
   @Override
   public String description() {
-    return "move the bricks under two running databases; no commit may fail or be lost";
+    return "move the bricks under two running databases; no commit may be lost";
   }
 
   @Override
@@ -27,7 +33,8 @@ final class MoveBlockStoreDrill implements Drill {
       context.log(
           "longest pause of PostgreSQL: " + databases.takeLongestStall().toSeconds() + " s");
       context.log(databases.verify());
-      databases.verifyUninterrupted(writers);
+      databases.verifyUninterrupted(
+          writers.stream().filter(writer -> !crashedInTls(context, databases, writer)).toList());
 
       List<BlockStoreProbe.Copy> copies =
           new BlockStoreProbe(context.lab()).copies(DatabaseStack.Database.POSTGRES.volume());
@@ -38,5 +45,17 @@ final class MoveBlockStoreDrill implements Drill {
       databases.stack().remove();
     }
     context.awaitHealthy(System.nanoTime(), "bricks moved");
+  }
+
+  /**
+   * GlusterFS 11.1 can free the TLS state of an old connection while it still reads from it. This
+   * is the only accepted cause of a restart. See docs/reference/limits.md.
+   */
+  private static boolean crashedInTls(
+      DrillContext context, DatabaseStack databases, Writer writer) {
+    String errors =
+        databases.node(writer).output("sh", "-c", CLIENT_ERRORS, "sh", writer.database());
+    context.log("errors of the Gluster client of " + writer.database() + ":\n" + errors.strip());
+    return errors.contains("signal received") && errors.contains("/libssl.so");
   }
 }
