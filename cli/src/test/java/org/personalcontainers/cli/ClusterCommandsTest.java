@@ -218,6 +218,8 @@ final class ClusterCommandsTest {
     String approvals = fixture.run("cluster", "approvals").out();
     String id = approvals.lines().skip(1).findFirst().orElseThrow().split(" ", 2)[0];
     assertEquals(ExitCode.INVALID_INPUT, fixture.run("cluster", "approve", id).code());
+    assertEquals(ExitCode.SUCCESS, fixture.run("cluster", "approve", id, "--dry-run").code());
+    assertEquals(approvals, fixture.run("cluster", "approvals").out());
     CliResult approved = fixture.atTerminal("yes\n", "cluster", "approve", id);
     assertEquals(ExitCode.SUCCESS, approved.code(), approved.err());
     assertTrue(approved.err().startsWith("warning: this step can destroy data: "), approved.err());

@@ -5,6 +5,7 @@ import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.control.ApprovalList;
 import org.personalcontainers.core.api.control.ControlApi;
+import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.step.Impact;
 
 /** Lists, confirms and grants approvals for destructive steps. */
@@ -13,6 +14,11 @@ public record ApprovalPrompt(Invocation cli) {
   /** Returns all open approvals, including those that are granted but not yet executed. */
   public List<ApprovalList.Approval> list() {
     return cli.send(ControlApi.LIST_APPROVALS).approvals();
+  }
+
+  /** Returns an open approval without granting it. Throws if there is none with this ID. */
+  public ApprovalList.Approval get(ApprovalId id) {
+    return cli.send(ControlApi.APPROVE.with(ApiParameters.APPROVAL, id).dryRun());
   }
 
   /** Asks the user for confirmation. Throws if there is no terminal. */

@@ -7,7 +7,6 @@ import org.personalcontainers.cli.change.ApprovalPrompt;
 import org.personalcontainers.cli.change.ReconcileProgressWatcher;
 import org.personalcontainers.cli.change.StatusTables;
 import org.personalcontainers.cli.client.Invocation;
-import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
@@ -23,6 +22,7 @@ import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.health.HealthState;
+import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.spec.IpAddress;
 
 /** The {@code pcctl cluster} command group. */
@@ -243,7 +243,8 @@ public final class ClusterCommands {
 
   private static ExitCode approve(Invocation cli) {
     ApprovalPrompt approvals = new ApprovalPrompt(cli);
-    ApprovalList.Approval pending = findApproval(cli.argument(0), approvals.list());
+    ApprovalList.Approval pending =
+        approvals.get(CliOptions.parse(cli.argument(0), ApprovalId::new));
     if (cli.isDryRun()) {
       return printApproval(pending, List.of("Would approve", pending.text()), cli);
     }
@@ -252,18 +253,6 @@ public final class ClusterCommands {
     }
     ApprovalList.Approval granted = approvals.approve(pending);
     return printApproval(granted, approvedRow(granted), cli);
-  }
-
-  private static ApprovalList.Approval findApproval(String id, List<ApprovalList.Approval> all) {
-    return all.stream()
-        .filter(approval -> approval.id().value().equals(id))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                    "no pending approval with ID \""
-                        + id
-                        + "\"\nTo list approvals, run: pcctl cluster approvals"));
   }
 
   /**

@@ -25,6 +25,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
@@ -63,6 +64,7 @@ record StatusEndpoints(
     NodeName self) {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(25);
+  private static final Duration APPROVAL_WAIT = Duration.ofSeconds(10);
 
   /**
    * A blocked cluster is polled, because no notification arrives when a manager becomes reachable
@@ -137,14 +139,14 @@ record StatusEndpoints(
   }
 
   private ApprovalList approvals(ApiRequest apiRequest) {
-    return new ApprovalList(pending().map(this::approval).toList());
+    return new ApprovalList(pending(context.snapshot().plan()).map(this::approval).toList());
   }
 
   /** A step that needs an approval. */
   private record PendingStep(PlanSubject subject, ApprovalId approval, Step step) {}
 
-  private Stream<PendingStep> pending() {
-    return context.snapshot().plan().waiting().stream()
+  private static Stream<PendingStep> pending(Plan plan) {
+    return plan.waiting().stream()
         .flatMap(
             item ->
                 item.reason() instanceof Reason.NeedsApproval(ApprovalId id, Step step)
@@ -205,16 +207,10 @@ record StatusEndpoints(
   private ApprovalList.Approval approve(ApiRequest apiRequest) throws InterruptedException {
     ApprovalId id = apiRequest.path(ApiParameters.APPROVAL);
     context.lastPass();
-    PendingStep requested =
-        pending()
-            .filter(waiting -> waiting.approval().equals(id))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "no pending approval \"" + id + "\"",
-                        "approval IDs change whenever cluster.yml changes; to list them, run: pcctl"
-                            + " cluster approvals"));
+    PendingStep requested = awaitPending(id);
+    if (apiRequest.isDryRun()) {
+      return approval(requested);
+    }
     context.change(state -> approved(state, requested));
     ApprovalList.Approval approved = approval(requested, ApprovalList.State.APPROVED);
     context.recordEvent(
@@ -223,6 +219,30 @@ record StatusEndpoints(
         EventSubject.Kind.APPROVAL.named(id),
         "approved: " + approved.text());
     return approved;
+  }
+
+  /**
+   * A pass omits a step if it lacks a fact, such as the status of a volume while Gluster is busy.
+   * An ID that was listed a moment ago therefore gets time to return.
+   */
+  private PendingStep awaitPending(ApprovalId id) throws InterruptedException {
+    long end = System.nanoTime() + APPROVAL_WAIT.toNanos();
+    while (true) {
+      long changes = context.cluster().changes();
+      Plan plan = context.snapshot().plan();
+      Optional<PendingStep> step = pending(plan).filter(it -> it.approval().equals(id)).findFirst();
+      if (step.isPresent()) {
+        return step.get();
+      }
+      long left = end - System.nanoTime();
+      if (plan.waiting().isEmpty() || left <= 0) {
+        throw ApiException.notFound(
+            "no pending approval \"" + id + "\"",
+            "approval IDs change whenever cluster.yml changes; to list them, run: pcctl"
+                + " cluster approvals");
+      }
+      context.cluster().awaitChange(changes, Duration.ofNanos(left));
+    }
   }
 
   /** An approval is valid for one spec revision only. */

@@ -75,7 +75,7 @@ class ApiRouterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "POST, /v1/approvals/19cc306b66, dry_run, true",
+    "POST, /v1/cluster/resume, dry_run, true",
     "POST, /v1/nodes/pi2/drain, dry_run, yes",
     "POST, /v1/nodes/pi2/drain, node, pi3",
     "POST, /v1/nodes/pi9/admit, fingerprint, x",

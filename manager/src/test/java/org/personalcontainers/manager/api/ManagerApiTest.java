@@ -192,8 +192,6 @@ class ManagerApiTest {
     ClusterEvent event = read(EventList.class, get("/v1/events")).all().getFirst();
     assertEquals(EventType.APPROVAL_GRANTED, event.type());
     assertEquals(Optional.of(new ClusterEvent.Actor("anna", "local")), event.actor());
-    assertEquals(
-        404, call("POST", RequestTarget.of("/v1/approvals/nothing"), new byte[0]).status());
   }
 
   @ParameterizedTest

@@ -28,7 +28,7 @@ public final class ControlApi {
               "/v1/approvals/{approval}",
               "Approve one step; 409 if cluster.yml has changed since the approval was requested")
           .role(ADMIN)
-          .parameters(APPROVAL)
+          .parameters(APPROVAL, DRY_RUN)
           .returns(ApprovalList.Approval.class);
 
   public static final ApiEndpoint<NoBody, OperationList> LIST_OPERATIONS =
