@@ -25,6 +25,13 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
   private static final String EMULATION_PARAMETERS =
       "norandmaps mitigations=off init_on_alloc=0 systemd.default_device_timeout_sec=600";
 
+  /**
+   * QEMU 7.2 can run an outdated translation of code that another CPU has patched, so the kernel
+   * sometimes panics with "Oops: int3" while it starts. The sysctl applies just before init runs,
+   * so a later panic still stops the VM.
+   */
+  private static final String REBOOT_AFTER_EARLY_PANIC = "panic=1 sysctl.kernel.panic=0";
+
   @Override
   public Optional<Long> pid() {
     Path file = file("qemu.pid");
@@ -108,7 +115,7 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
         "root=/dev/nvme0n1 rootwait rw init=/usr/local/sbin/lab-vm-init",
         "console=" + (settings.architecture() == CpuArchitecture.AMD64 ? "ttyS0" : "ttyAMA0"),
         "net.ifnames=0 loglevel=4",
-        settings.isEmulated() ? EMULATION_PARAMETERS : "",
+        settings.isEmulated() ? EMULATION_PARAMETERS + " " + REBOOT_AFTER_EARLY_PANIC : "",
         "LAB_NAME=" + slot.name(),
         "LAB_ADDRESS=" + subnet.address(slot.host()),
         "LAB_KEY=" + HostFiles.read(file("key.pub")).orElseThrow().split(" ")[1]);

@@ -178,10 +178,14 @@ public final class RealNode {
 
   /** Waits until systemd has finished starting, and returns the system state. */
   SystemState awaitBooted() {
-    Await.until(
-        scaled(BOOT_TIMEOUT),
-        "systemd on " + name(),
-        () -> machine.pid().map(machine::hasSystemd).orElse(true));
+    try {
+      Await.until(
+          scaled(BOOT_TIMEOUT),
+          "systemd on " + name(),
+          () -> machine.pid().map(machine::hasSystemd).orElse(true));
+    } catch (LabException e) {
+      throw new LabException(e.getMessage() + "; its console shows: " + machine.consoleOutput(), e);
+    }
     if (!isRunning()) {
       throw new LabException(name() + " did not boot: " + machine.consoleOutput());
     }
