@@ -31,10 +31,18 @@ record LoopDevice(NodeFileSystem files, CommandRunner runner, String path) {
 
   /** The kernel reuses loop devices, so this one may now belong to another file. */
   boolean isBackedBy(BlockVolumeName volume) throws IOException {
+    return backingFile().filter(file -> file.contains("/" + volume.imageName())).isPresent();
+  }
+
+  boolean isBackedByOtherThan(BlockVolumeName volume) throws IOException {
+    return backingFile().isPresent() && !isBackedBy(volume);
+  }
+
+  private Optional<String> backingFile() throws IOException {
     try {
-      return files.readPseudoFile(sysfs("loop/backing_file")).contains("/" + volume.imageName());
+      return Optional.of(files.readPseudoFile(sysfs("loop/backing_file")));
     } catch (NoSuchFileException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -42,6 +42,7 @@ public final class LoopDevices implements BlockDevices {
   private static final String STATE_FILE = "/var/lib/personal-containers/agent/blocks.json";
   private static final String RECORDS = "/run/personal-containers/blocks/";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final int SET_UP_ATTEMPTS = 3;
   private static final String MOUNT_OPTIONS =
       "_netdev,noatime,nosuid,nodev,errors=remount-ro,data_err=abort";
 
@@ -295,26 +296,36 @@ public final class LoopDevices implements BlockDevices {
   /** Synchronized, so that two volumes do not choose the same free device. */
   private synchronized LoopRecord setUp(
       BlockVolumeName volume, long generation, String store, String client) throws IOException {
-    LoopRecord record =
-        new LoopRecord(
-            generation,
-            run("losetup", "--find").strip(),
-            store,
-            0,
-            Optional.of(client),
-            Optional.empty());
-    files.write(RECORDS + volume, RECORD.writePretty(record));
-    run(
-        "losetup",
-        "--direct-io=on",
-        "--sector-size",
-        "4096",
-        record.device(),
-        client(volume).image());
-    if (!device(record).usesDirectIo()) {
-      throw new IOException("the kernel does not use direct I/O for " + volume.image());
+    for (int attempt = 1; ; attempt++) {
+      LoopRecord record =
+          new LoopRecord(
+              generation,
+              run("losetup", "--find").strip(),
+              store,
+              0,
+              Optional.of(client),
+              Optional.empty());
+      files.write(RECORDS + volume, RECORD.writePretty(record));
+      try {
+        run(
+            "losetup",
+            "--direct-io=on",
+            "--sector-size",
+            "4096",
+            record.device(),
+            client(volume).image());
+      } catch (IOException e) {
+        // Another program can take the free device first. So can a node that shares the kernel.
+        if (attempt < SET_UP_ATTEMPTS && device(record).isBackedByOtherThan(volume)) {
+          continue;
+        }
+        throw e;
+      }
+      if (!device(record).usesDirectIo()) {
+        throw new IOException("the kernel does not use direct I/O for " + volume.image());
+      }
+      return record;
     }
-    return record;
   }
 
   /**
