@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.status.ObservationPacer;
 
 /**
  * Observes the node on demand. It is idle while no client is waiting, because each observation
@@ -23,6 +24,7 @@ public final class StatusPoller {
   private final Supplier<?> fingerprint;
   private final PollTiming timing;
   private final PollBackoff backoff;
+  private final ObservationPacer pacer = new ObservationPacer();
   private final CrashLoopFilter crashLoopFilter = new CrashLoopFilter();
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -38,9 +40,12 @@ public final class StatusPoller {
   private volatile boolean routine;
   private Object lastFingerprint = "";
   private Duration lastStart = Duration.ZERO;
-  private Duration lastEnd = Duration.ZERO;
+  private Duration lastEnd = now();
   private Duration totalDuration = Duration.ZERO;
   private Duration interval;
+
+  /** For this time after an observation, only a client's request starts the next one. */
+  private Duration pause = Duration.ZERO;
 
   /**
    * The polling intervals while a client waits for a change.
@@ -137,10 +142,10 @@ public final class StatusPoller {
 
   /**
    * No change is missed: this method checks for wake-ups, and the loop checks the fingerprint
-   * immediately.
+   * immediately. After a pause, the loop checks both.
    */
   private boolean isLatest(String hash) {
-    return isRecent(timing.idleInterval())
+    return (isRecent(timing.idleInterval()) || remainingPause().isPositive())
         && latest.filter(last -> last.hash().equals(hash)).isPresent();
   }
 
@@ -256,6 +261,8 @@ public final class StatusPoller {
       lastEnd = now();
       totalDuration = totalDuration.plus(lastEnd.minus(start));
       interval = backoff.nextInterval(snapshot);
+      // Longer than the leader's pause, so that its next request finds no observation running.
+      pause = pacer.pauseAfter(lastEnd.minus(start)).multipliedBy(3).dividedBy(2);
       published.signalAll();
     } finally {
       lock.unlock();
@@ -265,6 +272,7 @@ public final class StatusPoller {
   private long awaitTrigger() throws InterruptedException {
     lock.lockInterruptibly();
     try {
+      awaitRequest(remainingPause());
       while (highestRequested <= started && !isObservationDue()) {
         if (watchers == 0) {
           requested.await();
@@ -314,14 +322,18 @@ public final class StatusPoller {
 
   private boolean hasChangeSignal() throws InterruptedException {
     if (wakeups > handledWakeups) {
-      debounce();
+      awaitRequest(timing.debounce());
       return true;
     }
     return !fingerprint.get().equals(lastFingerprint);
   }
 
-  private void debounce() throws InterruptedException {
-    long remaining = timing.debounce().toNanos();
+  private Duration remainingPause() {
+    return lastEnd.plus(pause).minus(now());
+  }
+
+  private void awaitRequest(Duration timeout) throws InterruptedException {
+    long remaining = timeout.toNanos();
     while (remaining > 0 && highestRequested <= started) {
       remaining = requested.awaitNanos(remaining);
     }

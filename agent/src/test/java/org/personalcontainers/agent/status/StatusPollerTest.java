@@ -3,6 +3,7 @@ package org.personalcontainers.agent.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +119,25 @@ class StatusPollerTest {
     String hash = fresh().get(60, TimeUnit.SECONDS).orElseThrow().hash();
     assertEquals(Optional.empty(), changed(hash, Duration.ofMillis(50)).get(60, TimeUnit.SECONDS));
     return hash;
+  }
+
+  @Test
+  void wakeupWaitsForPauseAfterSlowObservations() throws Exception {
+    String hash = "";
+    long slowEnd = 0;
+    for (int i = 0; i < 2; i++) {
+      CompletableFuture<Optional<StatusSnapshot>> slow = fresh();
+      awaitObservationStart();
+      assertThrows(TimeoutException.class, () -> slow.get(400, TimeUnit.MILLISECONDS));
+      slowEnd = System.nanoTime();
+      results.add("slow");
+      hash = slow.get(60, TimeUnit.SECONDS).orElseThrow().hash();
+    }
+    results.add("changed");
+    poller.wake();
+
+    assertEquals("changed", reasonOf(changed(hash, LONG)));
+    assertTrue(Duration.ofNanos(System.nanoTime() - slowEnd).toMillis() >= 600);
   }
 
   @Test

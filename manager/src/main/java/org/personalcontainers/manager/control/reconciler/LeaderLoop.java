@@ -14,6 +14,7 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.ObservationPacer;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
@@ -82,10 +83,13 @@ final class LeaderLoop {
   private final InFlightSteps inFlight;
   private final ApprovalExpiryTracker approvals;
   private final Set<NodeName> unfencedNodes = new TreeSet<>();
+  private final ObservationPacer pacer = new ObservationPacer();
   private final StateChangeQueue changes = new StateChangeQueue();
   private Phase phase = Phase.FENCING;
   private boolean takeoverComplete;
   private long nextPassAt = NEVER;
+  private long nextPollAt = NEVER;
+  private long pausedUntil;
   private Optional<Fence> higherFence;
   private Optional<ReconcilePass> lastPass = Optional.empty();
 
@@ -144,7 +148,7 @@ final class LeaderLoop {
    */
   void onNodeChanged() {
     backoff.onNodeChanged(dependencies.timing());
-    wakeWithin(
+    pollWithin(
         inFlight.isEmpty()
             ? ReconcileTiming.DEBOUNCE_MILLIS
             : ReconcileTiming.BUSY_DEBOUNCE_MILLIS);
@@ -296,6 +300,7 @@ final class LeaderLoop {
   private void startPass() {
     // This pass observes whatever caused a pending wake-up.
     nextPassAt = NEVER;
+    nextPollAt = NEVER;
     ClusterState current = approvals.refresh(lease.state());
     if (changes.isEmpty() && current.equals(lease.state())) {
       observe();
@@ -328,6 +333,7 @@ final class LeaderLoop {
   private void planIfObserving() {
     if (phase == Phase.OBSERVING) {
       phase = Phase.PLANNING;
+      pausedUntil = clock.now() + pacer.pauseAfter(observationRound.slowestResponse()).toMillis();
       plan(MAX_COMMITS_PER_PASS);
     }
   }
@@ -429,10 +435,10 @@ final class LeaderLoop {
     approvals.markDispatched(due, lease.state());
     List<NodeStep> nodeSteps = StepBackoff.nodeSteps(due);
     nodeSteps.forEach(step -> dispatch(lease.fence(), step));
-    sleep(
-        nodeSteps.isEmpty() && !backoff.hasDeferredSteps()
-            ? ReconcileTiming.DEBOUNCE_MILLIS
-            : backoff.maxInterval(dependencies.timing()));
+    if (nodeSteps.isEmpty() && !backoff.hasDeferredSteps()) {
+      wakeWithin(ReconcileTiming.DEBOUNCE_MILLIS);
+    }
+    sleep(backoff.maxInterval(dependencies.timing()));
   }
 
   private void dispatch(Fence fence, NodeStep step) {
@@ -465,9 +471,18 @@ final class LeaderLoop {
    */
   private void sleep(long milliseconds) {
     phase = Phase.IDLE;
-    long earliest = Math.min(nextPassAt, clock.now() + milliseconds);
+    nextPollAt = Math.min(nextPollAt, clock.now() + milliseconds);
+    long earliest = Math.min(nextPassAt, Math.max(nextPollAt, pausedUntil));
     nextPassAt = NEVER;
     wakeWithin(earliest - clock.now());
+  }
+
+  /** Unlike a step result or a request, a poll waits for the pause after slow observations. */
+  private void pollWithin(long milliseconds) {
+    nextPollAt = Math.min(nextPollAt, clock.now() + milliseconds);
+    if (phase == Phase.IDLE) {
+      wakeWithin(Math.max(nextPollAt, pausedUntil) - clock.now());
+    }
   }
 
   private void wakeWithin(long milliseconds) {

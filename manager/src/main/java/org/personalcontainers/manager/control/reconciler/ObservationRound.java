@@ -42,6 +42,7 @@ final class ObservationRound {
   private long startedAt;
   private long previousStartedAt;
   private long earliestEnd;
+  private Duration slowestResponse = Duration.ZERO;
 
   /**
    * Creates an instance with no round in progress.
@@ -82,6 +83,7 @@ final class ObservationRound {
     previousStartedAt = startedAt;
     startedAt = clock.now();
     nodes = new TreeSet<>(specNodes);
+    slowestResponse = Duration.ZERO;
     observed.clear();
     failures.clear();
     inFlight.onRoundStart();
@@ -114,7 +116,8 @@ final class ObservationRound {
       case ObserveResult.Success(var observation, Fence highest) -> {
         onFence.accept(node, highest);
         if (requestRound == round) {
-          dependencies.listener().onObserved(node, Duration.ofMillis(clock.now() - startedAt));
+          slowestResponse = Duration.ofMillis(clock.now() - startedAt);
+          dependencies.listener().onObserved(node, slowestResponse);
           markAlive(node);
           observed.put(node, inFlight.addJobs(node, observation));
         }
@@ -164,6 +167,11 @@ final class ObservationRound {
     boolean onlyFencedMissing =
         nodes.stream().allMatch(node -> hasResult(node) || fencedNodes.contains(node));
     return round == 1 || onlyFencedMissing ? 0 : dependencies.timing().shortObserveTimeout();
+  }
+
+  /** Returns the duration of this round, without the wait for nodes that did not respond. */
+  Duration slowestResponse() {
+    return slowestResponse;
   }
 
   SortedMap<NodeName, Observation> observations() {
