@@ -236,6 +236,11 @@ public record SwarmStackService(
     return json.path("Spec").path("TaskTemplate").path("ContainerSpec");
   }
 
+  /** Returns the counter that each forced update increases. */
+  long forceUpdate() {
+    return json.at("/Spec/TaskTemplate/ForceUpdate").asLong();
+  }
+
   /** Returns the image, including its digest if it has one. */
   String image() {
     return image(json.path("Spec"));
@@ -275,6 +280,7 @@ public record SwarmStackService(
     }
     ObjectNode task = copySpec.putObject("TaskTemplate");
     task.set("ContainerSpec", containerSpec());
+    task.put("ForceUpdate", forceUpdate());
     task.set("RestartPolicy", spec.path("TaskTemplate").path("RestartPolicy"));
     task.set("Placement", spec.at("/TaskTemplate/Placement"));
     copySpec.set("UpdateConfig", spec.path("UpdateConfig"));

@@ -70,6 +70,7 @@ public final class TaskErrors {
     return tasks.stream()
         .filter(task -> isFailure(task, service.isJob()))
         .filter(task -> isRelevant(task, service))
+        .filter(task -> !predatesForcedUpdate(task, service))
         .filter(task -> !time(task).isBefore(cutoff))
         .max(Comparator.comparing(TaskErrors::hasRun).thenComparing(TaskErrors::time));
   }
@@ -122,6 +123,12 @@ public final class TaskErrors {
         task.path("Spec").path("ContainerSpec").equals(service.containerSpec());
     return isRollback(service.status().rollout()) != hasCurrentSpec
         || (hasCurrentSpec && service.updateEnd().filter(time(task)::isAfter).isPresent());
+  }
+
+  /** A drain waits for its forced update only while the service has no error. */
+  private static boolean predatesForcedUpdate(JsonNode task, SwarmStackService service) {
+    return service.status().rollout() == Rollout.UPDATING
+        && task.at("/Spec/ForceUpdate").asLong() < service.forceUpdate();
   }
 
   private static boolean isRollback(Rollout rollout) {

@@ -103,6 +103,20 @@ class TaskErrorsTest extends StackDaemonFixture {
   }
 
   @Test
+  void forcedUpdateHasOnlyFailuresOfItsOwnTasks() {
+    String forced = "\"ForceUpdate\":1";
+    String updating = service(2, "{\"State\":\"updating\"}").replace("\"ForceUpdate\":0", forced);
+    String failed = "\"State\":\"failed\",\"Err\":\"task: non-zero exit (255)\"";
+    String task = task("blog:1", "2026-11-29T10:00:07Z", failed);
+
+    stubTasks(task);
+    assertEquals(Optional.empty(), web(updating).error());
+
+    stubTasks(task.replace("\"Placement\":{}", forced));
+    assertTrue(web(updating).error().isPresent());
+  }
+
+  @Test
   void ignoresOldFailures() {
     String failed = "\"State\":\"failed\",\"Err\":\"task: non-zero exit (1)\"";
     assertEquals(
