@@ -15,7 +15,7 @@ public final class ObservationPacer {
 
   private long previousMillis;
 
-  /** A single slow observation causes no pause, because it has usually waited for a daemon. */
+  /** Returns zero unless the previous observation was slow too. One alone does not show load. */
   public Duration pauseAfter(Duration observation) {
     long millis = Math.min(previousMillis, observation.toMillis());
     previousMillis = observation.toMillis();
