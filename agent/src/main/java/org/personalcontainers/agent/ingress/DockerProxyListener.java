@@ -13,6 +13,7 @@ import java.util.Set;
 import org.personalcontainers.transport.http.BoundedHttpServer;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerLimits;
+import org.personalcontainers.transport.http.ServerResponse;
 
 /**
  * Serves the Docker socket proxy and HAProxy's routes on a Unix socket in a directory that only
@@ -58,9 +59,14 @@ public final class DockerProxyListener implements AutoCloseable {
       throws IOException {
     createDirectory(directory);
     RequestHandler haproxy = new HaproxyConfigEndpoint(directory, proxy.snapshots());
+    CurrentRoutesMarker marker = new CurrentRoutesMarker(directory);
     RequestHandler router =
-        request ->
-            (request.path().equals(HaproxyConfigEndpoint.PATH) ? haproxy : proxy).handle(request);
+        request -> {
+          ServerResponse response =
+              (request.path().equals(HaproxyConfigEndpoint.PATH) ? haproxy : proxy).handle(request);
+          marker.set(proxy.snapshots().isCurrent());
+          return response;
+        };
     return new DockerProxyListener(
         BoundedHttpServer.unix(directory.resolve(SOCKET_NAME), SOCKET_PERMISSIONS, LIMITS, router),
         proxy);

@@ -150,6 +150,9 @@ public final class KeepalivedUnit {
    * With a prefix of /32, the kernel never uses the address as a source, so swarm and Gluster do
    * not see it. Packets of containers have a TTL below 255. Without peers keepalived uses
    * multicast, so the router ID must differ between the clusters of a LAN.
+   *
+   * <p>Outdated routes only lower the priority, because no node has current ones while swarm has no
+   * quorum. A node takes the address from another only if its own priority is higher.
    */
   private static String render(FloatingAddress config, String device) {
     return """
@@ -166,9 +169,15 @@ public final class KeepalivedUnit {
         rise 2
         init_fail
       }
+      vrrp_script routes {
+        script "/usr/bin/test -e %s"
+        interval 2
+        fall 5
+        weight 50
+        init_fail
+      }
       vrrp_instance vip {
         state BACKUP
-        nopreempt
         interface %s
         virtual_router_id %d
         advert_int 0.7
@@ -185,13 +194,14 @@ public final class KeepalivedUnit {
         .formatted(
             CHECK,
             config.source(),
+            TraefikConfigWriter.DIRECTORY + "/" + CurrentRoutesMarker.NAME,
             device,
             Math.max(1, Byte.toUnsignedInt(config.address().bytes()[3])),
             config.peers().stream()
                 .map(peer -> "    " + peer + " min_ttl 255\n")
                 .collect(Collectors.joining()),
             config.address(),
-            config.checksIngress() ? "  track_script {\n    ingress\n  }\n" : "");
+            config.checksIngress() ? "  track_script {\n    ingress\n    routes\n  }\n" : "");
   }
 
   /**

@@ -20,6 +20,7 @@ final class RoutingSnapshotCache {
   private volatile Optional<Timestamped> lastKnown = Optional.empty();
 
   private volatile Duration changedAt = Duration.ZERO;
+  private volatile boolean isCurrent;
 
   private record Timestamped(RoutingSnapshot snapshot, Duration takenAt) {}
 
@@ -59,12 +60,18 @@ final class RoutingSnapshotCache {
     return clock.now().minus(changedAt);
   }
 
+  /** Returns whether the last attempt to load a snapshot succeeded. */
+  boolean isCurrent() {
+    return isCurrent;
+  }
+
   void markChanged() {
     changedAt = clock.now();
   }
 
   private Fact<RoutingSnapshot> load() {
     Fact<RoutingSnapshot> result = source.fetch();
+    isCurrent = result.ifKnown().isPresent();
     boolean isStable =
         result
             .ifKnown()

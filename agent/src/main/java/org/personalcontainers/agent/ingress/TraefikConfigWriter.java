@@ -27,7 +27,7 @@ import org.personalcontainers.core.port.DaemonResult;
  */
 public record TraefikConfigWriter(
     NodeFileSystem files, DockerBridge bridge, ChallengeResponder responder) {
-  private static final String DIRECTORY = "/run/personal-containers/ingress";
+  static final String DIRECTORY = "/run/personal-containers/ingress";
   private static final String CERTIFICATES = DIRECTORY + "/certificates";
 
   /** The directory that Traefik watches. */

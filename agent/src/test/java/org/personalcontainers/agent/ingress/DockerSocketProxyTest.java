@@ -295,6 +295,19 @@ class DockerSocketProxyTest {
     assertEquals(503, get("/tasks", BLOG_TASKS_FILTER).status());
   }
 
+  @Test
+  void marksRoutesAsCurrentOnlyWhileDockerProvidesThem() throws IOException {
+    Path marker = directory.resolve("ingress").resolve(CurrentRoutesMarker.NAME);
+    get("/_ping");
+    assertTrue(Files.notExists(marker));
+    get("/services");
+    assertTrue(Files.exists(marker));
+    docker.close();
+    advance(Duration.ofSeconds(5));
+    get("/services");
+    assertTrue(Files.notExists(marker));
+  }
+
   /** Otherwise an agent restart at the wrong moment would remove Traefik's routes. */
   @Test
   @Timeout(60)

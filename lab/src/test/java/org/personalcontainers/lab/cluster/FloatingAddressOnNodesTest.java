@@ -27,6 +27,7 @@ import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
+import org.personalcontainers.lab.drill.PacketFilter;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.RealLab;
@@ -291,6 +292,35 @@ class FloatingAddressOnNodesTest {
 
   @Test
   @Order(6)
+  void leavesNodeWithOutdatedRoutesButStaysAvailableWithoutQuorum() {
+    RealNode old = awaitHolder();
+    try {
+      PacketFilter.isolateControlPlane(old);
+      Await.until(Duration.ofSeconds(45), "the address to move", () -> !holders().contains(old));
+      awaitWeb();
+      awaitRows();
+
+      String since = "--since=@" + old.output("date", "+%s");
+      List<RealNode> others = nodes.stream().filter(node -> !node.equals(old)).toList();
+      others.forEach(PacketFilter::isolateControlPlane);
+      for (RealNode node : others) {
+        Await.until(
+            TIMEOUT,
+            "keepalived to lower the priority of " + node,
+            () ->
+                node.output("journalctl", "--unit=personal-containers-vip", since)
+                    .contains("priority from 150 to 100"));
+      }
+      awaitHolder();
+      awaitWeb();
+    } finally {
+      nodes.forEach(PacketFilter::clear);
+    }
+    ClusterHealthCheck.await(lab, TIMEOUT);
+  }
+
+  @Test
+  @Order(7)
   void movesAfterPartitionWithoutAnyManagerAndCanBeRemoved() {
     RealNode old = awaitHolder();
     nodes.forEach(node -> node.output("systemctl", "stop", "personal-containers-manager"));
