@@ -178,11 +178,16 @@ final class SwarmJoinPlanner {
             .isPresent();
   }
 
+  /** A node that lists itself as down does not lead a swarm, but repeats the leader's view. */
   private boolean seeEachOtherDown(SwarmView clusterView, NodeSpec node, SwarmStatus reported) {
     Optional<SwarmNode> viaMember =
         input.member(clusterView.via()).flatMap(via -> reported.node(via.id()));
     return viaMember.filter(SwarmJoinPlanner::isDown).isPresent()
-        && input.member(node.name()).filter(SwarmJoinPlanner::isDown).isPresent();
+        && input
+            .member(node.name())
+            .filter(SwarmJoinPlanner::isDown)
+            .filter(member -> reported.node(member.id()).filter(SwarmNode::isDown).isEmpty())
+            .isPresent();
   }
 
   /**

@@ -50,7 +50,8 @@ final class SwarmHealthCheck implements HealthCheck {
                         FindingCode.NODE_NOT_READY,
                         subject,
                         message,
-                        "Run on %s: %s".formatted(node, DOCKER_LOG)));
+                        "Read Docker's log on %s: journalctl -u docker. If it shows no cause, run: systemctl restart docker"
+                            .formatted(node)));
       }
     }
   }

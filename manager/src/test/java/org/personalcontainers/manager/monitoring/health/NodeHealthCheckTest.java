@@ -52,6 +52,18 @@ class NodeHealthCheckTest {
     assertEquals(List.of("NODE_NOT_READY node/pi2"), inputs.summary());
   }
 
+  /** The view that lists the manager as down can be its own. That is no second swarm. */
+  @Test
+  void recommendsOnlyRestartForManagerThatRespondsButIsDown() {
+    for (NodeName node : List.of(HealthInputs.PI1, HealthInputs.PI2, HealthInputs.PI3)) {
+      HealthInputs inputs =
+          HealthInputs.healthy().member(node, member -> member.withState(SwarmNode.State.DOWN));
+
+      assertEquals(List.of("NODE_NOT_READY node/" + node), inputs.summary());
+      assertTrue(remedy(inputs).endsWith("systemctl restart docker"), remedy(inputs));
+    }
+  }
+
   @Test
   void reportsDeadNodeAsOneFinding() {
     assertEquals(
