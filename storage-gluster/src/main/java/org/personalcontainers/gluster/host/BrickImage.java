@@ -1,5 +1,6 @@
 package org.personalcontainers.gluster.host;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import org.personalcontainers.core.status.ShardChecksums;
 public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volume) {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private static final Duration DISK_TIMEOUT = Duration.ofMinutes(10);
+  private static final int BUFFER_BYTES = 64 * 1024;
   private static final String DIRTY = "trusted.afr.dirty";
   private static final String SIZE = "trusted.glusterfs.shard.file-size";
 
@@ -69,7 +71,7 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
     }
     // Gluster records the parent and the name of each file.
     shard
-        .matcher(getfattr("^trusted\\.gfid2path\\.", "text", dirty))
+        .matcher(recordedPaths(dirty))
         .results()
         .forEach(match -> numbers.add(Integer.valueOf(match.group(1))));
     return new DirtyShards(numbers);
@@ -125,7 +127,7 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
         }
         Path target = partial.resolve(Integer.toString(shard));
         copy(extent, target);
-        run("truncate", "--size=" + BlockVolumeName.SHARD_BYTES, target.toString());
+        run(DISK_TIMEOUT, "truncate", "--size=" + BlockVolumeName.SHARD_BYTES, target.toString());
       }
       sync(partial);
       Files.move(partial, directory);
@@ -134,15 +136,15 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
   }
 
   private void sync(Path directory) throws IOException {
-    run("sync", "--file-system", directory.toString());
+    run(DISK_TIMEOUT, "sync", "--file-system", directory.toString());
   }
 
-  private void run(String... command) throws IOException {
-    switch (runner.run(DISK_TIMEOUT, List.of(command))) {
-      case CommandRunner.Exited(int code, _, _) when code == 0 -> {}
+  private String run(Duration timeout, String... command) throws IOException {
+    return switch (runner.run(timeout, List.of(command))) {
+      case CommandRunner.Exited(int code, String output, _) when code == 0 -> output;
       case CommandRunner.Exited(_, _, String errors) -> throw new IOException(errors.strip());
       case CommandRunner.Failed failed -> throw new IOException(failed.reason());
-    }
+    };
   }
 
   private Extent extent(Map<String, String> image, int shard) {
@@ -155,6 +157,7 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
   private void copy(Extent extent, Path target) throws IOException {
     if (!Files.notExists(extent.file())) {
       run(
+          DISK_TIMEOUT,
           "ionice",
           "--ignore",
           "--class=idle",
@@ -173,7 +176,7 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
   private static void checksum(Path file, int[] blocks) throws IOException {
     byte[] block = new byte[ShardChecksums.BLOCK_BYTES];
     CRC32C crc = new CRC32C();
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
       for (int i = 0; i < blocks.length; i++) {
         Arrays.fill(block, in.readNBytes(block, 0, block.length), block.length, (byte) 0);
         crc.reset();
@@ -222,21 +225,38 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
 
   private Map<String, String> xattrs(Path file) throws IOException {
     Map<String, String> values = new TreeMap<>();
-    getfattr("^trusted\\.", "hex", List.of(file))
+    run(
+            TIMEOUT,
+            "getfattr",
+            "-d",
+            "-m",
+            "^trusted\\.",
+            "-e",
+            "hex",
+            "--absolute-names",
+            file.toString())
         .lines()
         .map(line -> line.split("=0x", 2))
         .filter(pair -> pair.length == 2)
         .forEach(pair -> values.put(pair[0], pair[1]));
     if (!values.containsKey("trusted.gfid")) {
-      throw new IOException(file + " is missing or is not in a brick");
+      throw new IOException(file + " is not in a brick");
     }
     return values;
   }
 
   /** Skips a file that no longer exists. */
-  private String getfattr(String names, String encoding, List<Path> files) throws IOException {
+  private String recordedPaths(List<Path> files) throws IOException {
     List<String> command =
-        List.of("getfattr", "-d", "-m", names, "-e", encoding, "--absolute-names", "--");
+        List.of(
+            "getfattr",
+            "-d",
+            "-m",
+            "^trusted\\.gfid2path\\.",
+            "-e",
+            "text",
+            "--absolute-names",
+            "--");
     if (RawPaths.run(runner, TIMEOUT, command, files.stream().map(RawPaths::bytes).toList())
             instanceof CommandRunner.Exited(int code, String output, String errors)
         && (code == 0
