@@ -70,7 +70,10 @@ public record OperationView(Ledger ledger, Plan plan) {
       progress =
           Optional.of(
               new OperationProgress(
-                  "comparing the copies of volume " + volumes.get(position.volume()),
+                  ledger.operations().blocking().stream()
+                      .findFirst()
+                      .map(other -> "waiting for operation " + other.id())
+                      .orElse("comparing the copies of volume " + volumes.get(position.volume())),
                   position.shard(),
                   position.shards()));
     }

@@ -64,11 +64,13 @@ public final class VerificationController implements OperationHandler<VerifyCopi
     this.context = context;
   }
 
-  /** Starts a comparison if one is due. */
+  /**
+   * Starts a comparison if one is due. It also records the boots during a comparison, because a
+   * rolling reboot would otherwise look like a power cut afterwards.
+   */
   public void runPass() throws InterruptedException {
     Optional<PlanningInput> observed = context.cluster().lastPass().map(ReconcilePass::input);
-    if (observed.isPresent()
-        && context.state().ledger().operations().running(VerifyCopies.class).isEmpty()) {
+    if (observed.isPresent()) {
       schedule(observed.get());
     }
   }
@@ -80,8 +82,16 @@ public final class VerificationController implements OperationHandler<VerifyCopi
 
   @Override
   public Wait advance(RunningOperation running, VerifyCopies task) throws InterruptedException {
+    if (isPaused()) {
+      return Wait.TURN;
+    }
     compare(context.lastPass().input(), running, task);
     return Wait.LENGTHY_WORK;
+  }
+
+  /** These operations stop apps or copy data, which takes longer while all bricks are read. */
+  private boolean isPaused() {
+    return !context.state().ledger().operations().blocking().isEmpty();
   }
 
   private VerificationRecord record() {
@@ -117,12 +127,16 @@ public final class VerificationController implements OperationHandler<VerifyCopi
     List<BlockVolumeName> volumes = VerificationService.volumes(context.state().ledger());
     if (volumes.isEmpty()
         || (2 * restarted <= bricks.size() && lastStart.plus(PERIOD).isAfter(now))) {
-      writes(new VerificationRecord(Optional.of(lastStart), bootIds, last.differences()))
-          .forEach(context::write);
+      if (!last.equals(last.withSchedule(lastStart, bootIds))) {
+        context.changeReadingStore(
+            state ->
+                new Proposal.Accepted(state, writes(record().withSchedule(lastStart, bootIds))));
+      }
       dueSince = Optional.empty();
     } else if (dueSince.isEmpty()) {
       dueSince = Optional.of(now);
-    } else if (dueSince.get().plus(START_DELAY).isBefore(now)) {
+    } else if (dueSince.get().plus(START_DELAY).isBefore(now)
+        && context.state().ledger().operations().running(VerifyCopies.class).isEmpty()) {
       VerifyCopies task = new VerifyCopies(volumes);
       context.changeReadingStore(
           state ->
@@ -130,9 +144,7 @@ public final class VerificationController implements OperationHandler<VerifyCopi
                   ? new Proposal.Accepted(state)
                   : new Proposal.Accepted(
                       state.withStarted(task, REQUESTER, now),
-                      writes(
-                          new VerificationRecord(
-                              Optional.of(now), bootIds, record().differences()))));
+                      writes(record().withSchedule(now, bootIds))));
     }
   }
 
@@ -150,7 +162,10 @@ public final class VerificationController implements OperationHandler<VerifyCopi
     }
     long deadline = System.nanoTime() + BATCH_TIME.toNanos();
     try (Copies copies = new Copies(context.agents(), input.spec(), bricks, volume)) {
-      while (exists && (shard == 0 || shard < shards) && System.nanoTime() < deadline) {
+      while (exists
+          && (shard == 0 || shard < shards)
+          && System.nanoTime() < deadline
+          && !isPaused()) {
         ShardComparison comparison = new ShardComparison();
         ShardComparison.Verdict verdict = copies.compare(shard, comparison);
         if (verdict == ShardComparison.Verdict.PENDING_HEAL) {
@@ -179,13 +194,9 @@ public final class VerificationController implements OperationHandler<VerifyCopi
           running,
           task,
           new VerifyCopies.Cursor(start.volume() + 1, 0, 0),
-          record().with(volume, found.filter(_ -> exists)));
+          found.filter(_ -> exists));
     } else if (shard > start.shard()) {
-      save(
-          running,
-          task,
-          new VerifyCopies.Cursor(start.volume(), shard, shards),
-          record().with(volume, found));
+      save(running, task, new VerifyCopies.Cursor(start.volume(), shard, shards), found);
     }
   }
 
@@ -193,8 +204,10 @@ public final class VerificationController implements OperationHandler<VerifyCopi
       RunningOperation running,
       VerifyCopies task,
       VerifyCopies.Cursor next,
-      VerificationRecord record)
+      Optional<CopyDifference> found)
       throws InterruptedException {
+    BlockVolumeName compared = task.volumes().get(task.position().volume());
+    VerificationRecord record = record().with(compared, found);
     String differences =
         task.volumes().stream()
             .flatMap(
@@ -204,7 +217,9 @@ public final class VerificationController implements OperationHandler<VerifyCopi
                         .map(it -> "volume " + volume + " differs " + it.description())
                         .stream())
             .collect(Collectors.joining("; "));
-    StateChangeRequest saved = state -> new Proposal.Accepted(state, writes(record));
+    // The record is read again, because a boot can be recorded before this change is committed.
+    StateChangeRequest saved =
+        state -> new Proposal.Accepted(state, writes(record().with(compared, found)));
     if (next.volume() < task.volumes().size()) {
       running.enter(new VerifyCopies(task.volumes(), next), saved);
     } else if (differences.isEmpty()) {

@@ -30,6 +30,10 @@ public record VerificationRecord(
     return Optional.ofNullable(differences.get(volume));
   }
 
+  public VerificationRecord withSchedule(Instant start, SortedMap<NodeName, String> boots) {
+    return new VerificationRecord(Optional.of(start), boots, differences);
+  }
+
   public VerificationRecord with(BlockVolumeName volume, Optional<CopyDifference> difference) {
     SortedMap<BlockVolumeName, CopyDifference> updated = new TreeMap<>(differences);
     updated.compute(volume, (_, _) -> difference.orElse(null));
