@@ -166,7 +166,7 @@ public final class BlockPlacement {
   }
 
   /** Returns the services that use the volumes, as far as they are deployed. */
-  private List<ServiceStatus> services(BlockVolumeGroup group) {
+  public List<ServiceStatus> services(BlockVolumeGroup group) {
     return stacks(group)
         .flatMap(stack -> input.observedStack(stack).stream())
         .flatMap(
@@ -204,7 +204,8 @@ public final class BlockPlacement {
         .allMatch(service -> access.canProvide(service.getValue(), node));
   }
 
-  private long missingImages(NodeName node, BlockVolumeGroup group) {
+  /** Returns for how many services of the volumes the node lacks the image. */
+  public long missingImages(NodeName node, BlockVolumeGroup group) {
     Optional<StandbyStatus> standby = input.status(node).flatMap(NodeStatus::standby);
     return services(group).stream()
         .filter(service -> standby.filter(it -> it.hasImage(service)).isEmpty())
@@ -269,20 +270,24 @@ public final class BlockPlacement {
         && !isDown(node)
         && !input.isRemoved(node)
         && !isBeingReplaced(node)
-        && !isDrained(node)
+        && !isDrained(node, group)
         && !cannotAttach
         && hasHostAccess(node, group)
         && input.member(node).map(constraints(group)::allow).orElse(true);
   }
 
   /**
-   * A database stays until swarm drains its node, because the tasks that move first need it to
-   * start.
+   * A volume stays until the drain removes its label or swarm drains the node, because the tasks
+   * that move in between need their database to start.
    */
-  private boolean isDrained(NodeName node) {
+  private boolean isDrained(NodeName node, BlockVolumeGroup group) {
     return input.drains(node)
         && input.member(node).stream()
-            .allMatch(member -> member.availability() == Availability.DRAIN);
+            .allMatch(
+                member ->
+                    member.availability() == Availability.DRAIN
+                        || group.volumes().stream()
+                            .noneMatch(volume -> member.labels().containsKey(volume.label())));
   }
 
   private boolean hasAvailability(NodeName node, Availability availability) {

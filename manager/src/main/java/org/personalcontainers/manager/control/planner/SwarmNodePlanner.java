@@ -219,6 +219,9 @@ final class SwarmNodePlanner implements ResourcePlanner {
       SortedMap<StackName, StackStatus> stacks =
           new TreeMap<>(view.cluster().stacks().ifKnown().orElseGet(TreeMap::new));
       stacks.keySet().removeIf(name -> !(input.stacks().get(name) instanceof DesiredStack.Running));
+      if (new DrainVolumePlanner(input, view, member).plan(builder)) {
+        return member.availability();
+      }
       if (member.availability() == Availability.ACTIVE && !stacks.isEmpty()) {
         return Availability.PAUSE;
       }
