@@ -1,5 +1,6 @@
 package org.personalcontainers.core.plan;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BlockLedger;
+import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.Availability;
@@ -20,15 +22,18 @@ import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StandbyStatus;
-import org.personalcontainers.core.status.SwarmNode;
 
 /** Decides on which node each block volume belongs. */
 public final class BlockPlacement {
+  /** A new swarm leader reports a node as down after this many heartbeat periods. */
+  private static final int HEARTBEATS_AFTER_ELECTION = 6;
+
   private final PlanningInput input;
   private final BlockLedger ledger;
   private final SortedMap<BlockVolumeName, Claim> claims = new TreeMap<>();
@@ -308,8 +313,27 @@ public final class BlockPlacement {
             view ->
                 view.cluster().nodes().values().stream()
                     .filter(member -> member.hostname().equals(node))
-                    .allMatch(SwarmNode::isDown))
+                    .allMatch(member -> member.isDown() || (!member.isReady() && isSilent(node))))
         .isPresent();
+  }
+
+  /**
+   * A new swarm leader starts to count a node's missed heartbeats from zero. That wait adds nothing
+   * if the agent has been unreachable for as long, and Gluster has lost the node too.
+   */
+  private boolean isSilent(NodeName node) {
+    Duration gracePeriod =
+        input.spec().failover().heartbeat().multipliedBy(HEARTBEATS_AFTER_ELECTION);
+    return input.observations().get(node) instanceof Observation.Unreachable agent
+        && agent.unreachableFor().compareTo(gracePeriod) >= 0
+        && input.statuses().values().stream()
+            .flatMap(status -> status.pool().ifKnown().stream())
+            .flatMap(pool -> pool.peers().values().stream())
+            .filter(peer -> peer.id().equals(input.ledger().peers().get(node)))
+            .map(GlusterPeer::connection)
+            .distinct()
+            .toList()
+            .equals(List.of(GlusterPeer.Connection.DISCONNECTED));
   }
 
   /** Returns whether the block store is mounted on the node and responds. */
