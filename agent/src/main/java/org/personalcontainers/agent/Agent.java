@@ -411,7 +411,9 @@ public final class Agent implements AutoCloseable {
         .add(
             Permission.OBSERVE,
             AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
-            new ObservationEndpoint(fenceStore, poller, revokedKeys, authorizer).route(),
+            new ObservationEndpoint(
+                    fenceStore, poller, revokedKeys, authorizer, gluster::skipHealCounts)
+                .route(),
             healthRoute(),
             usage.route(),
             new LogEndpoint(socket, largeResponseLock).route(),

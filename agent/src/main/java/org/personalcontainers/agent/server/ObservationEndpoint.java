@@ -2,6 +2,7 @@ package org.personalcontainers.agent.server;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.personalcontainers.agent.jobs.FenceStore;
 import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
@@ -25,8 +26,12 @@ public record ObservationEndpoint(
     FenceStore fenceStore,
     StatusPoller poller,
     RevokedKeysFile revokedKeys,
-    AgentAuthorizer authorizer) {
+    AgentAuthorizer authorizer,
+    Consumer<Duration> skipHealCounts) {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
+
+  /** Lasts until the leader's next request, which would wait for a slow observation in between. */
+  private static final Duration SKIP_TIME = Duration.ofSeconds(8);
 
   public AgentRoute route() {
     return new AgentRoute(AgentEndpoints.OBSERVE, this::handle);
@@ -49,6 +54,7 @@ public record ObservationEndpoint(
     }
     if (check.filter(FenceStore.Accepted.class::isInstance).isPresent()) {
       query.revokedKeys().ifPresent(revokedKeys::update);
+      skipHealCounts.accept(query.skipsHealCounts() ? SKIP_TIME : Duration.ZERO);
     }
     boolean superseded = check.filter(FenceStore.Superseded.class::isInstance).isPresent();
     Duration wait = superseded ? Duration.ZERO : query.waitTimeout();

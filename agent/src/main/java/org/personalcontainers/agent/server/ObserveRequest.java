@@ -20,6 +20,7 @@ import org.personalcontainers.transport.identity.RevokedKeys;
  *     any age; zero never returns an old one
  * @param revokedKeys the leader's list of revoked keys; empty if the request does not include the
  *     list
+ * @param skipsHealCounts whether the leader needs fast observations more than heal counts
  */
 record ObserveRequest(
     Optional<FenceStore.SignedFence> signedFence,
@@ -27,7 +28,8 @@ record ObserveRequest(
     Duration waitTimeout,
     Duration maxAge,
     Duration latestAfter,
-    Optional<RevokedKeys> revokedKeys) {
+    Optional<RevokedKeys> revokedKeys,
+    boolean skipsHealCounts) {
   private static final long MAX_WAIT_SECONDS = 25;
   private static final long MAX_AGE_MILLIS = 1_000;
 
@@ -46,7 +48,8 @@ record ObserveRequest(
         Duration.ofSeconds(atMost(MAX_WAIT_SECONDS, request.query(ApiParameters.WAIT))),
         Duration.ofMillis(atMost(MAX_AGE_MILLIS, request.query(AgentEndpoints.WITHIN))),
         Duration.ofSeconds(atMost(MAX_WAIT_SECONDS, request.query(AgentEndpoints.LATEST_AFTER))),
-        request.query(AgentEndpoints.REVOKED).map(RevokedKeys::parse));
+        request.query(AgentEndpoints.REVOKED).map(RevokedKeys::parse),
+        request.query(AgentEndpoints.SKIP_HEAL_COUNTS).orElse(false));
   }
 
   Optional<Fence> fence() {

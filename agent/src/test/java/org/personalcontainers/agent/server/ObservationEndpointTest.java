@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ class ObservationEndpointTest {
       new StatusPoller(
           ObservationEndpointTest::status, List::of, () -> "", StatusPoller.PollTiming.DEFAULT);
   private final Thread loop = Thread.ofVirtual().unstarted(poller::run);
+  private final List<Boolean> skips = new ArrayList<>();
   private final RevokedKeysFile revokedKeys;
   private final ObservationEndpoint endpoint;
 
@@ -48,7 +50,11 @@ class ObservationEndpointTest {
     AgentAuthorizer authorizer = new AgentAuthorizer(new UnixGroups(groups), revokedKeys::keys);
     endpoint =
         new ObservationEndpoint(
-            FileFenceStore.open(directory.resolve("fence.json")), poller, revokedKeys, authorizer);
+            FileFenceStore.open(directory.resolve("fence.json")),
+            poller,
+            revokedKeys,
+            authorizer,
+            time -> skips.add(time.isPositive()));
   }
 
   @BeforeEach
@@ -123,6 +129,17 @@ class ObservationEndpointTest {
     observeAsLeader("6", Map.of("revoked", ""));
     observeAsLeader("8", Map.of());
     assertEquals(ONE, revokedKeys.keys());
+  }
+
+  @Test
+  void onlyCurrentLeaderCanSkipHealCounts() throws InterruptedException {
+    Map<String, String> skip = Map.of("skipHealCounts", "true");
+    observeAsLeader("7", skip);
+    observeAsLeader("7", Map.of());
+    observeAsLeader("6", skip);
+    assertEquals(200, statusCode("anna", skip));
+
+    assertEquals(List.of(true, false), skips);
   }
 
   /** The status never changes in this test. */

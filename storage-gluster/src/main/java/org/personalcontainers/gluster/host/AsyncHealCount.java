@@ -52,7 +52,7 @@ final class AsyncHealCount {
   }
 
   /** A positive count stays valid until the next count ends. A count of zero does not. */
-  private Fact<Integer> lastKnown() {
+  Fact<Integer> lastKnown() {
     int pending = last;
     return pending > 0
         ? Fact.known(pending)

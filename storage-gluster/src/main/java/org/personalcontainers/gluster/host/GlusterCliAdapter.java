@@ -129,6 +129,11 @@ public final class GlusterCliAdapter implements GlusterDaemon {
     return inspector.volumes();
   }
 
+  /** For this time, no heal count starts, and no replicated volume is reported as healed. */
+  public void skipHealCounts(Duration time) {
+    inspector.skipHealCounts(time);
+  }
+
   @Override
   public DaemonResult probe(NodeName peer) {
     return runPoolWide(() -> peers.probe(peer));

@@ -56,6 +56,7 @@ final class VolumeInspector {
   private final Map<VolumeName, CachedHealCount> cachedHealCounts = new ConcurrentHashMap<>();
   private final Map<VolumeName, AsyncHealCount> counts = new ConcurrentHashMap<>();
   private final HealCounter healCounter;
+  private volatile long countsResumeAt = System.nanoTime();
 
   /**
    * Creates an inspector.
@@ -250,9 +251,15 @@ final class VolumeInspector {
                         info,
                         brickProcesses,
                         cache(() -> pendingHeals(info, brickProcesses.values()))));
-    return counts
-        .computeIfAbsent(info.name(), _ -> new AsyncHealCount(healCountTimeout))
-        .start(cached.pending());
+    AsyncHealCount count =
+        counts.computeIfAbsent(info.name(), _ -> new AsyncHealCount(healCountTimeout));
+    return info.replicas() > 1 && System.nanoTime() - countsResumeAt < 0
+        ? count::lastKnown
+        : count.start(cached.pending());
+  }
+
+  void skipHealCounts(Duration time) {
+    countsResumeAt = System.nanoTime() + time.toNanos();
   }
 
   private CachedFact<Integer> cache(Supplier<Fact<Integer>> query) {

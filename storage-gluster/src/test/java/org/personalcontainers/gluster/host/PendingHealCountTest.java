@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
@@ -77,6 +78,22 @@ class PendingHealCountTest extends HealthyPoolFixture {
     GlusterCliAdapter adapter = cachingAdapter();
     assertEquals(adapter.volumes(), adapter.volumes());
     assertEquals(1, summaryQueries());
+  }
+
+  @Test
+  void skippedCountIsNeverZero() {
+    healthy();
+    GlusterCliAdapter adapter = adapter(runner, Duration.ZERO, () -> false, LONG_TIMEOUT);
+    Supplier<Fact<Integer>> count =
+        () -> adapter.volumes().flatMap(all -> all.firstEntry().getValue().pendingHeals());
+    assertEquals(Fact.known(0), count.get());
+
+    adapter.skipHealCounts(Duration.ofHours(1));
+    assertInstanceOf(Fact.Unknown.class, count.get());
+    assertEquals(1, summaryQueries());
+
+    adapter.skipHealCounts(Duration.ZERO);
+    assertEquals(Fact.known(0), count.get());
   }
 
   /** Runs two background polls and one requested observation. */

@@ -95,6 +95,8 @@ public final class AgentEndpoints {
       new ApiParameter<>("revoked", String.class, "The leader's list of revoked keys");
   public static final ApiParameter<Long> WITHIN =
       new ApiParameter<>("within", Long.class, "Maximum age of the observation, in milliseconds");
+  public static final ApiParameter<Boolean> SKIP_HEAL_COUNTS =
+      new ApiParameter<>("skipHealCounts", Boolean.class, "Do not count the files pending heal");
   public static final ApiParameter<Long> LATEST_AFTER =
       new ApiParameter<>("latestAfter", Long.class, "Seconds until an old observation is returned");
   public static final ApiParameter<SwarmId> SWARM =
@@ -124,7 +126,17 @@ public final class AgentEndpoints {
       declare("GET", "/v1/node", "Identify the agent").returns(AgentInfo.class);
   public static final ApiEndpoint<NoBody, ObserveResponse> OBSERVE =
       declare("GET", "/v1/observation", "Observe the node; 204 if a long poll saw no change")
-          .parameters(EPOCH, TERM, REVISION, SIGNATURE, REVOKED, WITHIN, LATEST_AFTER, HASH, WAIT)
+          .parameters(
+              EPOCH,
+              TERM,
+              REVISION,
+              SIGNATURE,
+              REVOKED,
+              WITHIN,
+              SKIP_HEAL_COUNTS,
+              LATEST_AFTER,
+              HASH,
+              WAIT)
           .returns(ObserveResponse.class);
   public static final ApiEndpoint<StepEnvelope, StepResult> RUN_STEP =
       declare("POST", "/v1/steps", "Run a step").body(StepEnvelope.class).returns(StepResult.class);

@@ -66,12 +66,14 @@ final class AgentClient {
       BoundedHttpClient agent,
       Fence fence,
       long maxAgeMillis,
+      boolean skipsHealCounts,
       RevokedKeys revokedKeys,
       FenceSigner signer,
       DiskRollbackDetector rollbackDetector) {
     var call =
         AgentEndpoints.fenced(OBSERVE, fence)
             .with(WITHIN, maxAgeMillis)
+            .with(AgentEndpoints.SKIP_HEAL_COUNTS, skipsHealCounts)
             .with(AgentEndpoints.REVOKED, revokedKeys.toString())
             .withOptional(AgentEndpoints.SIGNATURE, signer.sign(fence));
     try {

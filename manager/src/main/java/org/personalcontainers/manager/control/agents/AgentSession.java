@@ -64,7 +64,8 @@ final class AgentSession implements AutoCloseable {
   private boolean closed;
 
   /** An observation request that has not started yet. */
-  private record PendingObservation(Fence fence, long since, Consumer<ObserveResult> callback) {}
+  private record PendingObservation(
+      Fence fence, long since, boolean skipsHealCounts, Consumer<ObserveResult> callback) {}
 
   /** Whether an observation is in progress. */
   private enum ObserveState {
@@ -101,12 +102,12 @@ final class AgentSession implements AutoCloseable {
   }
 
   /** Runs one observation at a time. Of the waiting requests, only the latest gets a result. */
-  void observe(Fence fence, long since, Consumer<ObserveResult> callback) {
+  void observe(Fence fence, long since, boolean skipsHealCounts, Consumer<ObserveResult> callback) {
     if (clock.now() - lastStepAt > MAX_IDLE_MILLIS) {
       idle.forEach(BoundedHttpClient::close);
       idle.clear();
     }
-    PendingObservation request = new PendingObservation(fence, since, callback);
+    PendingObservation request = new PendingObservation(fence, since, skipsHealCounts, callback);
     switch (observeState) {
       case IDLE -> startObserve(request);
       case OBSERVING -> queued = Optional.of(request);
@@ -132,6 +133,7 @@ final class AgentSession implements AutoCloseable {
               observeClient,
               request.fence(),
               maxAgeMillis,
+              request.skipsHealCounts(),
               revokedKeys.get(),
               signer,
               rollbackDetector));

@@ -39,6 +39,7 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
   private final SortedMap<NodeName, AgentSession> sessions = new TreeMap<>();
   private SortedMap<NodeName, NodeSpec> checkedNodes = new TreeMap<>();
   private BiConsumer<NodeName, String> onDiskRollback = (_, _) -> {};
+  private boolean skipsHealCounts;
 
   /**
    * Creates the gateway.
@@ -84,8 +85,13 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
   public void observe(NodeName node, Fence fence, long since, Consumer<ObserveResult> callback) {
     session(node)
         .ifPresentOrElse(
-            session -> session.observe(fence, since, callback),
+            session -> session.observe(fence, since, skipsHealCounts, callback),
             () -> loop.execute(() -> callback.accept(new ObserveResult.Failure(notInSpec(node)))));
+  }
+
+  @Override
+  public void skipHealCounts(boolean skip) {
+    skipsHealCounts = skip;
   }
 
   @Override

@@ -20,6 +20,12 @@ public interface AgentGateway {
   void observe(NodeName node, Fence fence, long since, Consumer<ObserveResult> callback);
 
   /**
+   * Sets whether the next observations may leave the files pending heal uncounted, which is their
+   * slowest part.
+   */
+  default void skipHealCounts(boolean skip) {}
+
+  /**
    * Dispatches a step. The request is sent by the deadline or not at all, because another manager
    * may be the leader after that.
    */

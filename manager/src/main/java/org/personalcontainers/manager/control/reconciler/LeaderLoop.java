@@ -84,6 +84,7 @@ final class LeaderLoop {
   private final ApprovalExpiryTracker approvals;
   private final Set<NodeName> unfencedNodes = new TreeSet<>();
   private final ObservationPacer pacer = new ObservationPacer();
+  private final VolumeMoveTracker volumeMoves = new VolumeMoveTracker();
   private final StateChangeQueue changes = new StateChangeQueue();
   private Phase phase = Phase.FENCING;
   private boolean takeoverComplete;
@@ -325,6 +326,7 @@ final class LeaderLoop {
 
   private void observe() {
     phase = Phase.OBSERVING;
+    dependencies.agents().skipHealCounts(volumeMoves.isMoving(clock.now()));
     observationRound.start(lease.fence(), specNodes(), lease.state().ledger().blocks().fenced());
   }
 
@@ -350,6 +352,7 @@ final class LeaderLoop {
     Plan plan = dependencies.planner().plan(input);
     ReconcilePass pass = new ReconcilePass(term, state, input, plan, clock.now());
     backoff.onPlanned(plan, pass.pendingHeals());
+    volumeMoves.onPlanned(pass);
     lastPass = Optional.of(pass);
     dependencies.listener().onPlanned(pass);
     execute(pass, PlanValidator.validate(input, plan), commitsLeft);

@@ -48,7 +48,13 @@ class AgentClientTest {
                 request -> ServerResponse.json(AgentProtocol.write(observed)));
         BoundedHttpClient client = BoundedHttpClient.unix(socket)) {
       return AgentClient.observe(
-          client, OWN_FENCE, 0, RevokedKeys.NONE, SIGNER, new DiskRollbackDetector(() -> {}));
+          client,
+          OWN_FENCE,
+          0,
+          false,
+          RevokedKeys.NONE,
+          SIGNER,
+          new DiskRollbackDetector(() -> {}));
     }
   }
 

@@ -134,13 +134,14 @@ final class HttpAgentGatewayTest {
             request.query().containsKey("wait")
                 ? blockForever()
                 : recordRequest(requests, request));
+    loop.execute(() -> gateway.skipHealCounts(true));
     loop.execute(() -> gateway.observe(PI1, OWN_FENCE, loop.now() - 400, events::add));
     assertEquals(new ObserveResult.Success(FreshNodes.observation(PI1), HIGHER), next());
     SortedMap<String, String> query = new TreeMap<>(requests.remove().query());
     long within = Long.parseLong(String.valueOf(query.remove("within")));
     assertTrue(within >= 400, "accepts an observation from the last " + within + " ms");
     assertTrue(SIGNER.verify(OWN_FENCE, Optional.ofNullable(query.remove("signature"))));
-    assertEquals("{epoch=1, revision=3, revoked=, term=7}", query.toString());
+    assertEquals("{epoch=1, revision=3, revoked=, skipHealCounts=true, term=7}", query.toString());
   }
 
   private static ServerResponse recordRequest(
