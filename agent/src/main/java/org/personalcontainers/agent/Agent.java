@@ -411,9 +411,7 @@ public final class Agent implements AutoCloseable {
         .add(
             Permission.OBSERVE,
             AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
-            new ObservationEndpoint(
-                    fenceStore, poller, revokedKeys, authorizer, gluster::skipHealCounts)
-                .route(),
+            observationRoute(authorizer),
             healthRoute(),
             usage.route(),
             new LogEndpoint(socket, largeResponseLock).route(),
@@ -471,6 +469,12 @@ public final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.CLAIM, (_, request) -> joinService.claim(request)),
             AgentRoute.of(
                 AgentEndpoints.ADMIT, (_, admission) -> joinService.local().admit(admission)));
+  }
+
+  private AgentRoute observationRoute(AgentAuthorizer authorizer) {
+    return new ObservationEndpoint(
+            fenceStore, poller, revokedKeys, authorizer, gluster::skipHealCounts)
+        .route();
   }
 
   private AgentRoute[] brickRoutes(CommandRunner runner) {
