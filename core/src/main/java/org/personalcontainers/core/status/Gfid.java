@@ -10,6 +10,11 @@ public record Gfid(String value) implements StringValue<Gfid> {
     }
   }
 
+  /** Parses the 32 hexadecimal digits of the extended attribute. */
+  public static Gfid fromHex(String digits) {
+    return new Gfid(digits.replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-"));
+  }
+
   public static boolean isValid(String value) {
     return value.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
   }

@@ -123,12 +123,25 @@ final class SplitBrainDrill implements Drill {
     context.log("the chosen versions are in the volume, and the others are saved");
   }
 
+  /** As after a full disk, a copy lacks its link in .glusterfs, and therefore misses a write. */
+  private static void loseHandle(DrillContext context) {
+    String file = DIRECTORY + "/no-handle";
+    context.node("pi1").shell("echo old > " + file + " && sync " + file);
+    context
+        .node("pi3")
+        .shell("cd " + BRICK + " && find .glusterfs -samefile conflicts/no-handle | xargs rm");
+    context.node("pi1").shell("echo new >> " + file + " && sync " + file);
+    expect(context, "pi3", "cat " + BRICK + "/conflicts/no-handle", "old");
+  }
+
   /** Each brick loses a different file. */
   private static void healLostCopies(DrillContext context) {
+    loseHandle(context);
     for (RealNode node : context.nodes()) {
       node.shell("cd " + BRICK + " && find . -samefile conflicts/lost/" + node + " | xargs rm");
     }
     pcctl(context, 0, "volume heal docker --full");
+    expect(context, "pi3", "cat " + BRICK + "/conflicts/no-handle", "old new");
     for (RealNode node : context.nodes()) {
       expect(
           context,

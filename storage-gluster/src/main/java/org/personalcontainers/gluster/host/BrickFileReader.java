@@ -176,11 +176,7 @@ public final class BrickFileReader {
   }
 
   private Copy copy(Target target, Map<String, String> xattrs) throws IOException {
-    Gfid gfid =
-        new Gfid(
-            xattrs
-                .getOrDefault("trusted.gfid", "")
-                .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-"));
+    Gfid gfid = Gfid.fromHex(xattrs.getOrDefault("trusted.gfid", ""));
     List<BrickFileReport.Outdated> outdated = new ArrayList<>();
     xattrs.forEach(
         (name, counters) -> {

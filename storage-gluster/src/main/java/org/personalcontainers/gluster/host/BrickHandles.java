@@ -45,7 +45,7 @@ record BrickHandles(Path brick) {
     return Optional.of(names.stream().reduce(new VolumeFilePath("/"), VolumeFilePath::append));
   }
 
-  private Path handle(Gfid gfid) {
+  Path handle(Gfid gfid) {
     String id = gfid.value();
     return brick.resolve(BrickProbe.METADATA, id.substring(0, 2), id.substring(2, 4), id);
   }

@@ -40,13 +40,16 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     Path mount = Path.of(PendingHealLookup.MOUNT_ROOT + job.volume() + ".lookup");
     long total = walk(brick, _ -> {});
     AtomicLong done = new AtomicLong();
+    HandleRestorer handles = new HandleRestorer(runner, brick);
     try {
       mount(job.volume(), mount);
       runner.run(TIMEOUT, LookupMount.indexRoot(mount.toString()));
       walk(
           brick,
           file -> {
-            var _ = Files.exists(mount.resolve(file), LinkOption.NOFOLLOW_LINKS);
+            if (Files.exists(mount.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
+              restoreHandle(handles, file);
+            }
             progress.accept(done.incrementAndGet(), total);
           });
       if (!isMounted(mount)) {
@@ -57,6 +60,14 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     }
     runner.run(STALL_TIME, List.of("sync", "--file-system", job.brick().value()));
     return "";
+  }
+
+  private static void restoreHandle(HandleRestorer handles, Path file) {
+    try {
+      handles.restore(file);
+    } catch (IOException e) {
+      // The file was deleted, or it stays pending and the heal reports it.
+    }
   }
 
   /** Retries, because the bricks may still be starting after a boot. */

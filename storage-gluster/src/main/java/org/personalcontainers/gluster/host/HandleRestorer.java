@@ -1,0 +1,64 @@
+package org.personalcontainers.gluster.host;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.status.Gfid;
+
+/**
+ * Restores missing {@linkplain BrickHandles handles}. On a full disk, Gluster can create a file
+ * without its handle, and then cannot heal it. A lookup adds the handle only if the brick process
+ * has not cached the file.
+ */
+final class HandleRestorer {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String PREFIX = "trusted.gfid=0x";
+
+  private final CommandRunner runner;
+  private final Path brick;
+
+  /** The GFID is read through this link, because a client can replace the file at any time. */
+  private final Path link;
+
+  /** Removes the link that an interrupted job has left. */
+  HandleRestorer(CommandRunner runner, Path brick) throws IOException {
+    this.runner = runner;
+    this.brick = brick;
+    this.link = brick.resolve(BrickProbe.METADATA, "restored-handle");
+    Files.deleteIfExists(link);
+  }
+
+  /** Does nothing unless the file has a GFID and only one link. Never replaces a handle. */
+  void restore(Path relative) throws IOException {
+    Path file = brick.resolve(relative);
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+        || !Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS).equals(1)) {
+      return;
+    }
+    Files.createLink(link, file);
+    try {
+      Optional<Path> handle = readGfid().map(new BrickHandles(brick)::handle);
+      if (handle.isPresent() && Files.notExists(handle.get(), LinkOption.NOFOLLOW_LINKS)) {
+        Files.createDirectories(handle.get().resolve("..").normalize());
+        Files.createLink(handle.get(), link);
+      }
+    } finally {
+      Files.delete(link);
+    }
+  }
+
+  private Optional<Gfid> readGfid() {
+    var command = List.of("getfattr", "-h", "-n", "trusted.gfid", "-e", "hex", link.toString());
+    return runner.run(TIMEOUT, command) instanceof CommandRunner.Exited(_, String out, _)
+        ? out.lines()
+            .filter(line -> line.startsWith(PREFIX))
+            .map(line -> Gfid.fromHex(line.substring(PREFIX.length())))
+            .findFirst()
+        : Optional.empty();
+  }
+}
