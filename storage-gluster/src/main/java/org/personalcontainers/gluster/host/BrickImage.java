@@ -63,10 +63,10 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
     if (dirty.isEmpty() || Files.notExists(base())) {
       return DirtyShards.NONE;
     }
-    String gfid = gfid(xattrs(base()));
+    Gfid gfid = gfid(xattrs(base()));
     Pattern shard = Pattern.compile("/" + gfid + "\\.(\\d+)");
     SortedSet<Integer> numbers = new TreeSet<>();
-    if (dirty.contains(handles.locate(new Gfid(gfid)))) {
+    if (dirty.contains(handles.locate(gfid))) {
       numbers.add(0);
     }
     // Gluster records the parent and the name of each file.
@@ -217,10 +217,8 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
     return new TreeSet<>(marks.keySet());
   }
 
-  private static String gfid(Map<String, String> xattrs) {
-    return xattrs
-        .getOrDefault("trusted.gfid", "")
-        .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
+  private static Gfid gfid(Map<String, String> xattrs) {
+    return Gfid.fromHex(xattrs.getOrDefault("trusted.gfid", ""));
   }
 
   private Map<String, String> xattrs(Path file) throws IOException {

@@ -8,7 +8,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.step.SwarmStep;
 
-/** Tracks whether an app is down until the next pass continues the move of its block volume. */
+/** Tracks whether a block volume is moving. Its app is down, so the next pass is urgent. */
 final class VolumeMoveTracker {
   /** A volume that cannot be attached must not count as moving forever. */
   static final long MAX_MILLIS = 30_000;
