@@ -50,9 +50,10 @@ public final class Household {
       echo a-long-password | pcctl user passwd ben --password-stdin
       """;
 
+  /** Checking the password takes seconds on a slow host, and can exceed the limit of a probe. */
   private static final String LOG_IN =
       """
-      browser() { request -b /root/jar -c /root/jar "$@"; }
+      browser() { request -m20 -b /root/jar -c /root/jar "$@"; }
       api() { browser -H X-Requested-With:lab --json "$2" https://cluster.lab.test/v1/$1; }
       rm -f /root/jar
       api browser-session '{"name": "ben", "password": "a-long-password"}'
