@@ -231,7 +231,7 @@ public final class NodeCommands {
     return CliCommand.change("pcctl node drain NODE [OPTIONS]")
         .description(
             """
-            Moves the floating address, then services by rolling updates, and last the block
+            Moves the node's floating address, its services by rolling updates, and its block
             volumes. Fails if no other node can run tasks. To reverse it, use pcctl node activate.
             Services that can only run on this node are stopped; they are listed before you
             confirm. Draining does not check whether the node is safe to power off; see pcctl
