@@ -14,6 +14,8 @@ import org.personalcontainers.core.spec.VolumeName;
  * @param pendingHeals the number of entries that are pending heal
  * @param selfHealOffline the peers whose self-heal daemon is not running; if absent, no daemon
  *     counts as stopped
+ * @param healTarget the peer whose brick has the outdated copies; absent if it is not known, and at
+ *     the start of a heal
  */
 public record GlusterVolume(
     VolumeName name,
@@ -24,7 +26,8 @@ public record GlusterVolume(
     List<Brick> bricks,
     SortedMap<String, String> options,
     Fact<Integer> pendingHeals,
-    Optional<SortedSet<PeerId>> selfHealOffline) {
+    Optional<SortedSet<PeerId>> selfHealOffline,
+    Optional<PeerId> healTarget) {
   /** The option that pauses healing while a brick is added. */
   public static final String SELF_HEAL_OPTION = "cluster.self-heal-daemon";
 
@@ -66,6 +69,7 @@ public record GlusterVolume(
             bricks,
             new TreeMap<>(),
             Fact.known(0),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -123,7 +127,16 @@ public record GlusterVolume(
 
     public GlusterVolume build() {
       return new GlusterVolume(
-          name, id, state, replicas, arbiters, bricks, options, pendingHeals, selfHealOffline);
+          name,
+          id,
+          state,
+          replicas,
+          arbiters,
+          bricks,
+          options,
+          pendingHeals,
+          selfHealOffline,
+          healTarget);
     }
   }
 }

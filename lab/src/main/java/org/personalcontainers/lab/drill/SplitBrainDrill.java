@@ -66,6 +66,7 @@ final class SplitBrainDrill implements Drill {
       resolveOne(context);
       resolveAll(context);
       checkVersions(context);
+      awaitHealOfCopyWithoutHandle(context);
       healLostCopies(context);
       writer.awaitWrites();
       writer.stop();
@@ -123,25 +124,38 @@ final class SplitBrainDrill implements Drill {
     context.log("the chosen versions are in the volume, and the others are saved");
   }
 
-  /** As after a full disk, a copy lacks its link in .glusterfs, and therefore misses a write. */
-  private static void loseHandle(DrillContext context) {
-    String file = DIRECTORY + "/no-handle";
-    context.node("pi1").shell("echo old > " + file + " && sync " + file);
+  /** As after a full disk, the copy on pi3 lacks its handle. */
+  private static void createWithoutHandle(DrillContext context, String name) {
+    context.node("pi1").shell("cd %s && echo old > %s && sync %2$s".formatted(DIRECTORY, name));
     context
         .node("pi3")
-        .shell("cd " + BRICK + " && find .glusterfs -samefile conflicts/no-handle | xargs rm");
-    context.node("pi1").shell("echo new >> " + file + " && sync " + file);
-    expect(context, "pi3", "cat " + BRICK + "/conflicts/no-handle", "old");
+        .shell("cd %s && find .glusterfs -samefile conflicts/%s | xargs rm".formatted(BRICK, name));
+  }
+
+  /** The copy misses a write, and the cluster must heal it without a command. */
+  private static void awaitHealOfCopyWithoutHandle(DrillContext context) {
+    createWithoutHandle(context, "written");
+    context.node("pi1").shell("cd " + DIRECTORY + " && echo new >> written && sync written");
+    String read = "tail -n 1 " + BRICK + "/conflicts/written";
+    expect(context, "pi3", read, "old");
+    long start = System.nanoTime();
+    // The agents look for the outdated brick after 30 s, and the leader observes them every 30 s.
+    context.await(
+        TIMEOUT.multipliedBy(2),
+        "the heal of a copy without a handle",
+        () -> context.node("pi3").shell(read).equals("new"));
+    context.log(
+        "a copy without a handle healed in %.0f s".formatted(DrillContext.secondsSince(start)));
   }
 
   /** Each brick loses a different file. */
   private static void healLostCopies(DrillContext context) {
-    loseHandle(context);
+    createWithoutHandle(context, "unchanged");
     for (RealNode node : context.nodes()) {
       node.shell("cd " + BRICK + " && find . -samefile conflicts/lost/" + node + " | xargs rm");
     }
     pcctl(context, 0, "volume heal docker --full");
-    expect(context, "pi3", "cat " + BRICK + "/conflicts/no-handle", "old new");
+    expect(context, "pi3", "stat -c %h " + BRICK + "/conflicts/unchanged", "2");
     for (RealNode node : context.nodes()) {
       expect(
           context,

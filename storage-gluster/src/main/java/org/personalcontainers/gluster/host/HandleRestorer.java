@@ -25,21 +25,40 @@ final class HandleRestorer {
   /** The GFID is read through this link, because a client can replace the file at any time. */
   private final Path link;
 
-  /** Removes the link that an interrupted job has left. */
-  HandleRestorer(CommandRunner runner, Path brick) throws IOException {
+  /** Restorers that can run at the same time in one brick need different link names. */
+  HandleRestorer(CommandRunner runner, Path brick, String linkName) {
     this.runner = runner;
     this.brick = brick;
-    this.link = brick.resolve(BrickProbe.METADATA, "restored-handle");
-    Files.deleteIfExists(link);
+    this.link = brick.resolve(BrickProbe.METADATA, linkName);
   }
 
   /** Does nothing unless the file has a GFID and only one link. Never replaces a handle. */
-  void restore(Path relative) throws IOException {
-    Path file = brick.resolve(relative);
-    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-        || !Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS).equals(1)) {
-      return;
+  void restore(Path relative) {
+    try {
+      // The link that an interrupted run has left would count as the file's handle.
+      Files.deleteIfExists(link);
+      if (lacksHandle(relative)) {
+        createHandle(brick.resolve(relative));
+      }
+    } catch (IOException e) {
+      // The file was deleted, or it stays pending and the health check reports it.
     }
+  }
+
+  /** Follows no symbolic link, because apps can create them. */
+  private boolean lacksHandle(Path relative) throws IOException {
+    Path file = brick;
+    for (Path name : relative) {
+      file = file.resolve(name);
+      if (Files.isSymbolicLink(file)) {
+        return false;
+      }
+    }
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+        && Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS).equals(1);
+  }
+
+  private void createHandle(Path file) throws IOException {
     Files.createLink(link, file);
     try {
       Optional<Path> handle = readGfid().map(new BrickHandles(brick)::handle);

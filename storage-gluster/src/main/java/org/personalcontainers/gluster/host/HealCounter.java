@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.CachedFact;
 import org.personalcontainers.core.status.Fact;
 
@@ -36,6 +37,9 @@ final class HealCounter {
   /** A small backlog can be healed by then, and a failed query can succeed. */
   private static final Duration INDEX_TTL = Duration.ofMinutes(1);
 
+  /** Most heals end sooner, and need no query to find the brick with the outdated copies. */
+  private static final Duration TARGET_INTERVAL = Duration.ofSeconds(30);
+
   /** The files are listed again earlier if their number changes. */
   private static final Duration SPLIT_BRAIN_TTL = Duration.ofMinutes(5);
 
@@ -53,6 +57,10 @@ final class HealCounter {
   private final Map<VolumeName, Backoff> backoffs = new ConcurrentHashMap<>();
   private final Map<VolumeName, HealActivity> activities = new ConcurrentHashMap<>();
   private final Map<VolumeName, CachedFact<SplitBrain>> splitBrains = new ConcurrentHashMap<>();
+  private final Map<VolumeName, IndexSizes> indexSizes = new ConcurrentHashMap<>();
+
+  /** The number of entries in each brick's heal index, while files stay pending. */
+  private record IndexSizes(long readAt, List<Integer> sizes) {}
 
   /** The pause after an inspection that timed out. It lasts at least as long as that inspection. */
   private record Backoff(long since, long duration, CachedFact<Fact<Integer>> indexCount) {}
@@ -103,10 +111,38 @@ final class HealCounter {
           .ifKnown()
           .ifPresent(activity -> remember(volume, activity));
       Fact<Integer> count = HealInfoParser.parseSummary(summary);
-      return areOnlyBeingWritten(volume, count) ? Fact.known(0) : count;
+      Fact<Integer> pending = areOnlyBeingWritten(volume, count) ? Fact.known(0) : count;
+      pending.ifKnown().ifPresent(files -> updateIndexSizes(volume, files));
+      return pending;
     } finally {
       permits.release();
     }
+  }
+
+  private void updateIndexSizes(VolumeName volume, int pending) {
+    if (pending == 0) {
+      indexSizes.remove(volume);
+      return;
+    }
+    long now = nanos.getAsLong();
+    IndexSizes last = indexSizes.computeIfAbsent(volume, _ -> new IndexSizes(now, List.of()));
+    if (now - last.readAt() >= TARGET_INTERVAL.toNanos()) {
+      List<Integer> sizes =
+          readIndex(volume).ifKnown().map(HealInfoParser::parseIndexSizes).orElse(last.sizes());
+      indexSizes.put(volume, new IndexSizes(now, sizes));
+    }
+  }
+
+  /**
+   * Returns the first brick whose heal index is empty while another one's is not. The summary
+   * cannot tell, because it also counts the writes that have failed on that brick. Runs no command.
+   */
+  Optional<Brick> target(VolumeName volume, List<Brick> bricks) {
+    return Optional.ofNullable(indexSizes.get(volume))
+        .map(IndexSizes::sizes)
+        .filter(sizes -> sizes.size() == bricks.size())
+        .filter(sizes -> sizes.contains(0) && Collections.max(sizes) > 0)
+        .map(sizes -> bricks.get(sizes.indexOf(0)));
   }
 
   /**
@@ -191,8 +227,11 @@ final class HealCounter {
   }
 
   private Fact<Integer> indexCount(VolumeName volume) {
-    return LockRetry.run(() -> queryIndex(volume), HealCounter::isLockConflict)
-        .flatMap(HealInfoParser::parseHealCount);
+    return readIndex(volume).flatMap(HealInfoParser::parseHealCount);
+  }
+
+  private Fact<String> readIndex(VolumeName volume) {
+    return LockRetry.run(() -> queryIndex(volume), HealCounter::isLockConflict);
   }
 
   private Fact<String> queryIndex(VolumeName volume) {
@@ -279,15 +318,14 @@ final class HealCounter {
      * omit files that are only marked dirty, so files can be pending even if all counts are zero.
      */
     static Fact<Integer> parseHealCount(String output) {
-      List<Integer> counts =
-          ENTRY_COUNT
-              .matcher(output)
-              .results()
-              .map(match -> Integer.valueOf(match.group(1)))
-              .toList();
+      List<Integer> counts = parseIndexSizes(output);
       return counts.isEmpty()
           ? Fact.unknown("counting the files pending heal timed out and will be retried")
           : Fact.known(Collections.max(counts));
+    }
+
+    static List<Integer> parseIndexSizes(String output) {
+      return ENTRY_COUNT.matcher(output).results().map(it -> Integer.valueOf(it.group(1))).toList();
     }
 
     private static int entries(XmlElement brick) {

@@ -40,7 +40,7 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     Path mount = Path.of(PendingHealLookup.MOUNT_ROOT + job.volume() + ".lookup");
     long total = walk(brick, _ -> {});
     AtomicLong done = new AtomicLong();
-    HandleRestorer handles = new HandleRestorer(runner, brick);
+    HandleRestorer handles = new HandleRestorer(runner, brick, "restored-handle");
     try {
       mount(job.volume(), mount);
       runner.run(TIMEOUT, LookupMount.indexRoot(mount.toString()));
@@ -48,7 +48,7 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
           brick,
           file -> {
             if (Files.exists(mount.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
-              restoreHandle(handles, file);
+              handles.restore(file);
             }
             progress.accept(done.incrementAndGet(), total);
           });
@@ -60,14 +60,6 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     }
     runner.run(STALL_TIME, List.of("sync", "--file-system", job.brick().value()));
     return "";
-  }
-
-  private static void restoreHandle(HandleRestorer handles, Path file) {
-    try {
-      handles.restore(file);
-    } catch (IOException e) {
-      // The file was deleted, or it stays pending and the heal reports it.
-    }
   }
 
   /** Retries, because the bricks may still be starting after a boot. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,31 +33,39 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
   /**
    * Looks up each file by name, in a temporary mount that can resolve GFIDs to paths. If there are
    * too many to list, only the root directory is checked.
+   *
+   * @return the paths of the files that exist in the volume
    */
-  void lookUp(VolumeName volume, boolean listable) {
+  List<String> lookUp(VolumeName volume, boolean listable) {
     Optional<Set<String>> pending = listable ? pendingFiles(volume) : Optional.empty();
     if (pending.filter(Set::isEmpty).isPresent()) {
-      return;
+      return List.of();
     }
     List<String> files = pending.orElse(Set.of()).stream().limit(MAX_FILES).toList();
     String mount = MOUNT_ROOT + volume;
+    List<String> found = new ArrayList<>();
     withMount(
         mount,
         LookupMount.command(volume, mount),
         () -> {
           runner.run(LOOKUP_TIMEOUT, LookupMount.indexRoot(mount));
-          lookUp(volume, mount, files);
+          found.addAll(lookUp(volume, mount, files));
         });
+    return found;
   }
 
   /**
    * A file is on only one brick if that brick lost its deletion, or the others lost its creation.
    */
-  private void lookUp(VolumeName volume, String mount, List<String> files) {
+  private List<String> lookUp(VolumeName volume, String mount, List<String> files) {
+    List<String> found = new ArrayList<>();
+    Consumer<String> stat =
+        path ->
+            outputOf(LOOKUP_TIMEOUT, List.of("stat", "--", mount + path))
+                .ifPresent(_ -> found.add(path));
     List<String> unresolved = new ArrayList<>();
     for (String file : files) {
-      resolvePath(mount, file)
-          .ifPresentOrElse(path -> stat(mount + path), () -> unresolved.add(file));
+      resolvePath(mount, file).ifPresentOrElse(stat, () -> unresolved.add(file));
     }
     // A deleted image or shard of the block store must not come back.
     if (!unresolved.isEmpty() && !volume.equals(BlockVolumeName.STORE)) {
@@ -64,10 +73,9 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
       withMount(
           resolver,
           LookupMount.withoutQuorum(volume, resolver),
-          () ->
-              unresolved.forEach(
-                  file -> resolvePath(resolver, file).ifPresent(path -> stat(mount + path))));
+          () -> unresolved.forEach(file -> resolvePath(resolver, file).ifPresent(stat)));
     }
+    return found;
   }
 
   /** Gluster lists some files by path and others by GFID. */
@@ -91,10 +99,6 @@ record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
       action.run();
     }
     runner.run(TIMEOUT, List.of("umount", "--lazy", mount));
-  }
-
-  private void stat(String path) {
-    runner.run(LOOKUP_TIMEOUT, List.of("stat", "--", path));
   }
 
   private Optional<String> resolvePath(String mount, String file) {

@@ -1,5 +1,6 @@
 package org.personalcontainers.gluster.host;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -116,6 +117,17 @@ final class VolumeInspector {
     return gluster.queryLocal("volume", "info").toFact(GlusterVolumeInfo::parseAll);
   }
 
+  /** Returns the directory of this node's brick, or empty if there is none or it is unknown. */
+  Optional<Path> localBrick(VolumeName volume) {
+    Optional<PeerId> self = pool().ifKnown().map(GlusterPool::self);
+    return infos().ifKnown().orElse(List.of()).stream()
+        .filter(info -> info.name().equals(volume))
+        .flatMap(info -> info.bricks().stream())
+        .filter(brick -> self.equals(Optional.of(brick.host())))
+        .map(brick -> Path.of(brick.path().value()))
+        .findFirst();
+  }
+
   Fact<SortedMap<VolumeName, GlusterVolume>> volumes() {
     return infos().flatMap(this::inspect);
   }
@@ -214,7 +226,8 @@ final class VolumeInspector {
         info.options(),
         pendingHeals,
         Optional.of(
-            selfHealDaemons.findStopped(info.name(), processes.selfHealDaemons(info.name()))));
+            selfHealDaemons.findStopped(info.name(), processes.selfHealDaemons(info.name()))),
+        healCounter.target(info.name(), bricks).map(Brick::host));
   }
 
   private static Brick.State state(

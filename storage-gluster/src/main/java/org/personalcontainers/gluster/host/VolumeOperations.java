@@ -1,5 +1,7 @@
 package org.personalcontainers.gluster.host;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +13,11 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.VolumeFilePath;
 
 /** Operations that create and change volumes. */
 final class VolumeOperations {
@@ -265,11 +269,22 @@ final class VolumeOperations {
 
   /**
    * Looks up the files that Gluster cannot heal by itself, once the backlog is small enough to
-   * list.
+   * list. Then restores their handles in this node's brick.
    */
   DaemonResult lookUpPendingFiles(VolumeName volume) {
-    pendingFiles.lookUp(volume, inspector.canListPendingFiles(volume));
+    List<String> found = pendingFiles.lookUp(volume, inspector.canListPendingFiles(volume));
+    if (!found.isEmpty()) {
+      inspector.localBrick(volume).ifPresent(brick -> restoreHandles(brick, found));
+    }
     return new DaemonResult.Done();
+  }
+
+  private void restoreHandles(Path brick, List<String> files) {
+    HandleRestorer handles = new HandleRestorer(runner, brick, "restored-pending-handle");
+    for (String file : files) {
+      InvalidValueException.ifValid(() -> VolumeFilePath.of(file.getBytes(StandardCharsets.UTF_8)))
+          .ifPresent(path -> handles.restore(brick.relativize(RawPaths.resolve(brick, path))));
+    }
   }
 
   /**

@@ -15,6 +15,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.StorageStep;
@@ -170,14 +171,27 @@ record VolumeRepairPlanner(
   void heal() {
     context
         .observed()
-        .filter(actual -> actual.id().equals(created.id()))
+        .filter(this::isRecorded)
         .filter(this::needsHealing)
         .flatMap(actual -> command(coordinator -> heal(coordinator, actual)))
         .ifPresent(this::addCommand);
   }
 
-  private static StorageStep heal(NodeName coordinator, GlusterVolume actual) {
-    return new StorageStep.HealVolume(coordinator, actual.name(), actual.id());
+  /** Prefers the node with the outdated copies, because only it can restore their handles. */
+  private StorageStep heal(NodeName coordinator, GlusterVolume actual) {
+    PoolView pool = context.pool();
+    NodeName node =
+        pool.members().stream()
+            .filter(it -> pool.view(it).map(GlusterPool::self).equals(actual.healTarget()))
+            .filter(it -> pool.missingQuorum(it).isEmpty())
+            .filter(it -> pool.volume(it, actual.name()).filter(this::isRecorded).isPresent())
+            .findFirst()
+            .orElse(coordinator);
+    return new StorageStep.HealVolume(node, actual.name(), actual.id());
+  }
+
+  private boolean isRecorded(GlusterVolume volume) {
+    return volume.id().equals(created.id());
   }
 
   /** Options come first, because they control which nodes can mount the volume. */

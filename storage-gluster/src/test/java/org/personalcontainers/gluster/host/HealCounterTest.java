@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.status.PeerId;
 
 /** Tests the heal count when Gluster cannot inspect all files in time. */
 class HealCounterTest {
@@ -165,5 +170,28 @@ class HealCounterTest {
     }
     assertSummaryRuns(4);
     assertEquals(1, runner.executedMatching(INDEX).size());
+  }
+
+  @Test
+  void findsBrickWithEmptyIndexWhileFilesStayPending() {
+    List<Brick> bricks =
+        Stream.of("pi1", "pi2", "pi3")
+            .map(host -> new Brick(new PeerId(host), new HostPath("/brick"), Brick.State.ONLINE))
+            .toList();
+    String healed = GlusterSamples.text("heal-summary.xml");
+    runner
+        .respond(SUMMARY, healed.replace("<totalNumberOfEntries>0<", "<totalNumberOfEntries>1<"))
+        .respond(INDEX, "Number of entries: 1\nNumber of entries: 0\nNumber of entries: 1\n");
+
+    counter.count(DATA);
+    assertEquals(List.of(), runner.executedMatching(INDEX));
+
+    advance(1);
+    counter.count(DATA);
+    assertEquals(Optional.of(bricks.get(1)), counter.target(DATA, bricks));
+
+    runner.respond(SUMMARY, healed);
+    counter.count(DATA);
+    assertEquals(Optional.empty(), counter.target(DATA, bricks));
   }
 }

@@ -57,7 +57,7 @@ class PendingHealLookupTest {
     assertEquals(new DaemonResult.Done(), gluster.heal(new VolumeName("data")));
 
     assertEquals(1, runner.executedMatching("stat -- " + MOUNT + "/services/drill.new").size());
-    assertEquals("umount --lazy " + MOUNT, runner.executed().getLast());
+    assertEquals("umount --lazy " + MOUNT, runner.executedMatching(MOUNT).getLast());
   }
 
   @Test

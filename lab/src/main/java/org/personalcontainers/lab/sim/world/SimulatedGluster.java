@@ -119,7 +119,8 @@ final class SimulatedGluster implements GlusterDaemon {
         bricks,
         definition.options(),
         world.volumeData().pendingHeals(machine, name, definition),
-        Optional.of(stoppedSelfHealDaemons(definition)));
+        Optional.of(stoppedSelfHealDaemons(definition)),
+        Optional.empty());
   }
 
   /** A volume with one brick has no self-heal daemons. */
