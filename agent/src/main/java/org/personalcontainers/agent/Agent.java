@@ -51,6 +51,7 @@ import org.personalcontainers.agent.jobs.StepRunner;
 import org.personalcontainers.agent.login.ForwardAuthServer;
 import org.personalcontainers.agent.logs.LogEndpoint;
 import org.personalcontainers.agent.network.DockerBridge;
+import org.personalcontainers.agent.network.StalledSwarmConnections;
 import org.personalcontainers.agent.prometheus.DockerMetricsEndpoint;
 import org.personalcontainers.agent.prometheus.PrometheusFiles;
 import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint;
@@ -319,6 +320,11 @@ public final class Agent implements AutoCloseable {
     agent.prometheusFiles().start(log);
     if (paths.isRealHost()) {
       Thread.ofVirtual().name("network-monitor").start(agent.networkMonitor::run);
+      PeriodicTask.every(
+          StalledSwarmConnections.CHECK_INTERVAL,
+          "close stalled swarm connections",
+          log,
+          new StalledSwarmConnections(new ProcessCommandRunner(List.of()), log)::closeAll);
     }
     return agent;
   }

@@ -1,2 +1,2 @@
-/** The node's addresses, macvlan interfaces and name resolution. */
+/** The node's addresses, connections, macvlan interfaces and name resolution. */
 package org.personalcontainers.agent.network;

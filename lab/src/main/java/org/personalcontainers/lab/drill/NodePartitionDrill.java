@@ -31,6 +31,7 @@ final class NodePartitionDrill implements Drill {
       context.sleep(PARTITION_TIME);
       fileWriter.awaitWrites();
       specWriter.awaitWrites();
+      checkSwarmConnectionsAreClosed(context);
     } finally {
       fileWriter.stop();
       specWriter.stop();
@@ -41,5 +42,14 @@ final class NodePartitionDrill implements Drill {
     context.log("  " + fileWriter.assertNoneLost() + "; " + specWriter.assertNoneLost());
     ClusterResourceIds.of(context.node(NODE.value())).assertUnchanged(before);
     VolumeCacheCheck.run(context, context.node("pi2"), context.node(NODE.value()));
+  }
+
+  /** A connection that still retransmits would keep the node out of the swarm after it returns. */
+  private static void checkSwarmConnectionsAreClosed(DrillContext context) {
+    String connections =
+        context.node(NODE.value()).output("ss", "-Htno", "state", "established", "dport = :2377");
+    context.check(
+        connections.lines().noneMatch(line -> line.matches(".*timer:\\(on,.*,([89]|\\d\\d)\\).*")),
+        NODE + " has stalled swarm connections:\n" + connections);
   }
 }
