@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.personalcontainers.manager.store.Eventually.eventually;
 
+import io.atomix.raft.impl.RaftContext;
 import io.atomix.raft.partition.impl.RaftNamespaces;
 import io.atomix.raft.protocol.AppendRequest;
 import io.atomix.raft.storage.log.entry.ConfigurationEntry;
@@ -54,10 +55,25 @@ class LastWriteTest {
     AtomixStore leader = group.leader();
     long term = leader.role().term();
     assertInstanceOf(StoreResult.Committed.class, leader.confirmLeadership(term));
-    long last = leader.node().raft().getLogWriter().getLastIndex() + 1;
+    long last = awaitAcknowledgedLog(leader) + 1;
     group.network().disconnectAfter(request -> isLost(request, last));
     DocumentWrite write = new DocumentWrite.Put(CLUSTER, 0, DocumentContent.of("last"));
     return CompletableFuture.supplyAsync(() -> leader.commit(term, List.of(write)), threads);
+  }
+
+  /**
+   * Returns the last log index once both followers have acknowledged it. A commit needs only one of
+   * them, and a late response of the other to an earlier entry would commit the final write.
+   */
+  private static long awaitAcknowledgedLog(AtomixStore leader) {
+    RaftContext raft = leader.node().raft();
+    long index = raft.getLogWriter().getLastIndex();
+    eventually(
+        "both followers acknowledge the log",
+        () ->
+            raft.getCluster().getRemoteMemberStates().stream()
+                .allMatch(follower -> follower.getMatchIndex() >= index));
+    return index;
   }
 
   private boolean isLost(ChaosNetwork.Message request, long last) {
