@@ -72,6 +72,7 @@ final class BrickFirewall {
     return """
       table inet %s {
         set allowed { type ipv4_addr; elements = { %s } }
+        set refused { type inet_service; timeout 5s; }
         chain input {
           type filter hook input priority filter - 10; policy accept;
           iif "lo" accept
@@ -85,6 +86,7 @@ final class BrickFirewall {
           tcp flags & rst == rst accept
           tcp sport %3$d-%4$d reject with tcp reset
           tcp dport %3$d-%4$d reject with tcp reset
+          tcp flags & (syn | ack) == syn tcp dport @refused reject with tcp reset
         }
       }
       """
@@ -94,6 +96,18 @@ final class BrickFirewall {
   private static List<String> allowed(BrickFence fence) {
     return Stream.concat(Stream.of("127.0.0.1"), fence.allowed().stream().map(IpAddress::value))
         .toList();
+  }
+
+  /**
+   * Refuses new connections to the glusterd of the fenced nodes for the next 5 s. A new Gluster
+   * client asks it for a brick's port, and would wait until a connection to a dead node times out.
+   * The rule expires because the peers must reconnect when the node returns. If the command fails,
+   * the client only starts more slowly.
+   */
+  void refuseGlusterdBriefly() {
+    // Adding an element again does not renew it, and only an existing one can be deleted.
+    String element = "element inet " + TABLE + " refused { 24007 }";
+    runner.run(TIMEOUT, List.of("nft", "add %1$s; delete %1$s; add %1$s".formatted(element)));
   }
 
   boolean isLoaded() {

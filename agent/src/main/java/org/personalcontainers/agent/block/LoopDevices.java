@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -28,6 +29,7 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.CachedFact;
@@ -223,7 +225,11 @@ public final class LoopDevices implements BlockDevices {
       return new DaemonResult.Busy("volume " + BlockVolumeName.STORE + " is not mounted");
     }
     try {
-      String client = client(volume).start(state().fence().nodes());
+      Set<NodeName> fenced = state().fence().nodes();
+      if (!fenced.isEmpty()) {
+        firewall.refuseGlusterdBriefly();
+      }
+      String client = client(volume).start(fenced);
       ImageFile image = image(volume);
       if (!image.exists()) {
         DaemonResult created =

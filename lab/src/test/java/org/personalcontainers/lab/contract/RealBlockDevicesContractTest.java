@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -133,6 +134,46 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
     int acknowledged = lines(holder, "/run/acknowledged");
     int stored = lines(outdated, file);
     assertTrue(stored >= acknowledged, stored + " of " + acknowledged + " lines are stored");
+  }
+
+  /** A client that tries to reach the dead node needs at least 5 s. */
+  @Test
+  void startsTheClientWithoutWaitingForTheFencedNode() {
+    List<NodePorts> all = store();
+    NodePorts holder = all.get(0);
+    NodePorts dead = all.get(2);
+    BrickFence fence =
+        new BrickFence(
+            1,
+            new TreeSet<>(List.of(dead.name())),
+            new TreeSet<>(List.of(holder.address(), all.get(1).address())));
+    RealNode node = lab.node(holder.name());
+    // The fence's own resets have the dead node's address too, but arrive on lo.
+    node.output(
+        "nft",
+        "table ip test { chain in { type filter hook input priority 0; iif != lo ip saddr %s drop; }; }"
+            .formatted(dead.address()));
+    try {
+      assertDone(() -> blocks(holder).fence(fence));
+      assertDone(() -> blocks(holder).attach(VOLUME, 2, Optional.of(SIZE)));
+    } finally {
+      node.output("nft", "delete table ip test");
+    }
+
+    Duration mounting =
+        clientTimestamp(node, "ActiveEnter").minus(clientTimestamp(node, "InactiveExit"));
+    assertTrue(mounting.isPositive() && mounting.toSeconds() < 4, "mounted in " + mounting);
+    eventually(
+        () ->
+            !node.output("nft", "list set inet personal_containers_fence refused")
+                .contains("24007"));
+  }
+
+  private static Duration clientTimestamp(RealNode node, String event) {
+    String property = "--property=" + event + "TimestampMonotonic";
+    String micros =
+        node.output("systemctl", "show", "--value", property, VOLUME.clientMount().value());
+    return Duration.of(Long.parseLong(micros.strip()), ChronoUnit.MICROS);
   }
 
   @Test
