@@ -2,6 +2,8 @@ package org.personalcontainers.lab.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.lab.real.Await;
@@ -17,6 +19,8 @@ public record BlockStoreProbe(RealLab lab) {
       "glusterfs .*(" + BlockVolumeName.STORE_MOUNT + "|" + BlockVolumeName.CLIENT_ROOT + "/.*)$";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final String OFFLINE = "-";
+  private static final Set<String> NONE = Set.of("0");
   private static final String STORE = BlockVolumeName.STORE.value();
 
   /** A volume's image in one brick. */
@@ -81,14 +85,25 @@ find "${1%/*}/.shard" -name "$id.*" 2> /dev/null | sort -V
     Await.until(TIMEOUT, Duration.ofSeconds(2), "volume " + STORE + " to heal", this::isHealed);
   }
 
+  /** The second query omits the marks of interrupted writes, which stay until the next heal. */
   private boolean isHealed() {
-    String info = "timeout 50 gluster --mode=script volume heal " + STORE + " info";
-    CommandResult result = anyNode().run(info.split(" ", -1));
-    List<String> counts =
-        result.out().lines().filter(line -> line.startsWith("Number of entries:")).toList();
+    Set<String> counts = pendingCounts("info");
+    return !counts.isEmpty()
+        && !counts.contains(OFFLINE)
+        && (counts.equals(NONE) || pendingCounts("statistics heal-count").equals(NONE));
+  }
+
+  private Set<String> pendingCounts(String query) {
+    String command = "timeout 50 gluster --mode=script volume heal " + STORE + " " + query;
+    CommandResult result = anyNode().run(command.split(" ", -1));
     return result.ok()
-        && !counts.isEmpty()
-        && counts.stream().allMatch(line -> line.strip().endsWith(": 0"));
+        ? result
+            .out()
+            .lines()
+            .filter(line -> line.startsWith("Number of entries:"))
+            .map(line -> line.substring(line.indexOf(':') + 1).strip())
+            .collect(Collectors.toSet())
+        : Set.of();
   }
 
   /** Throws unless all copies of a detached volume are identical and pass a full e2fsck. */

@@ -264,7 +264,10 @@ final class VolumeOperations {
   }
 
   DaemonResult heal(VolumeName volume) {
-    return gluster.runPlain(TIMEOUT, "volume", "heal", volume.value());
+    return new HealSafetyCheck(gluster)
+        .blocker(volume)
+        .<DaemonResult>map(DaemonResult.Busy::new)
+        .orElseGet(() -> gluster.runPlain(TIMEOUT, "volume", "heal", volume.value()));
   }
 
   /**

@@ -68,8 +68,8 @@ public final class VolumeOptions {
           Map.entry("cluster.data-self-heal-algorithm", "full"),
           Map.entry("cluster.ensure-durability", "on"),
           Map.entry("cluster.full-lock", "off"),
-          // Clears the marks of interrupted writes, for which the leader starts no heal.
-          Map.entry("cluster.heal-timeout", "60"),
+          // A periodic heal can undo writes if it starts just as a link fails. See ADR 91.
+          Map.entry("cluster.heal-timeout", "86400"),
           Map.entry("cluster.lookup-optimize", "off"),
           Map.entry("cluster.optimistic-change-log", "off"),
           Map.entry("cluster.shd-max-threads", "2"),
