@@ -273,7 +273,7 @@ enum DatabaseFault {
       context.sleep(HOLD);
       databases.awaitCommits();
       node.output("rm", file);
-      // No brick reconnects, so Gluster would start the heal only after up to ten minutes.
+      // No brick reconnects, so Gluster does not start the heal by itself.
       node.run("gluster", "--mode=script", "volume", "heal", BlockVolumeName.STORE.value());
     }
 

@@ -4,14 +4,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 
 /**
- * Prevents a heal of the block store while a node cannot reach one of its bricks. Gluster could
- * take that brick as the source, and overwrite the node's latest writes on the others. See ADR 91.
+ * Prevents a heal of a volume while a node cannot reach one of its bricks. Gluster could take that
+ * brick as the source, and overwrite the node's latest writes on the others. See ADR 91.
  */
 record HealSafetyCheck(GlusterCli gluster) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -20,14 +21,21 @@ record HealSafetyCheck(GlusterCli gluster) {
   /** The addresses that are connected to a brick. Its own node appears as {@link #LOCAL}. */
   private record BrickClients(String node, Set<String> addresses) {}
 
+  /** Starts the heal, unless that is unsafe now. */
+  DaemonResult startIfSafe(VolumeName volume, Supplier<DaemonResult> heal) {
+    GlusterReply reply = listClients(volume);
+    return reply instanceof GlusterReply.Success
+        ? blocker(reply).<DaemonResult>map(DaemonResult.Busy::new).orElseGet(heal)
+        : reply.toResult();
+  }
+
   /** Returns why a heal must not start now. */
   Optional<String> blocker(VolumeName volume) {
-    if (!volume.equals(BlockVolumeName.STORE)) {
-      return Optional.empty();
-    }
-    return switch (gluster
-        .run(TIMEOUT, "volume", "status", volume.value(), "clients")
-        .toFact(HealSafetyCheck::parse)) {
+    return blocker(listClients(volume));
+  }
+
+  private static Optional<String> blocker(GlusterReply clients) {
+    return switch (clients.toFact(HealSafetyCheck::parse)) {
       case Fact.Known<List<BrickClients>>(List<BrickClients> bricks) ->
           findUnreachable(bricks)
               .map(
@@ -36,6 +44,10 @@ record HealSafetyCheck(GlusterCli gluster) {
                           .formatted(node));
       case Fact.Unknown<List<BrickClients>>(String reason) -> Optional.of(reason);
     };
+  }
+
+  private GlusterReply listClients(VolumeName volume) {
+    return gluster.run(TIMEOUT, "volume", "status", volume.value(), "clients");
   }
 
   /** Compares nodes and not connections, because short-lived clients come and go. */

@@ -265,9 +265,7 @@ final class VolumeOperations {
 
   DaemonResult heal(VolumeName volume) {
     return new HealSafetyCheck(gluster)
-        .blocker(volume)
-        .<DaemonResult>map(DaemonResult.Busy::new)
-        .orElseGet(() -> gluster.runPlain(TIMEOUT, "volume", "heal", volume.value()));
+        .startIfSafe(volume, () -> gluster.runPlain(TIMEOUT, "volume", "heal", volume.value()));
   }
 
   /**

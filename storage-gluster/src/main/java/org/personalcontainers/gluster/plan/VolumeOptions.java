@@ -68,8 +68,6 @@ public final class VolumeOptions {
           Map.entry("cluster.data-self-heal-algorithm", "full"),
           Map.entry("cluster.ensure-durability", "on"),
           Map.entry("cluster.full-lock", "off"),
-          // A periodic heal can undo writes if it starts just as a link fails. See ADR 91.
-          Map.entry("cluster.heal-timeout", "86400"),
           Map.entry("cluster.lookup-optimize", "off"),
           Map.entry("cluster.optimistic-change-log", "off"),
           Map.entry("cluster.shd-max-threads", "2"),
@@ -110,6 +108,8 @@ public final class VolumeOptions {
     options.put("network.ping-timeout", "5");
     // Writing to a single remaining brick would cause split-brain.
     options.put("cluster.quorum-type", "auto");
+    // A periodic heal can undo writes if it starts just as a link fails. See ADR 91.
+    options.put("cluster.heal-timeout", "86400");
     if (input.ledger().usesStorageTls() && !input.ledger().isSwitchingStorageTls()) {
       options.putAll(tls(input, true));
     }

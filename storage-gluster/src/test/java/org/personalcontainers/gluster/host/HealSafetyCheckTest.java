@@ -1,13 +1,15 @@
 package org.personalcontainers.gluster.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.VolumeName;
 
@@ -56,14 +58,17 @@ class HealSafetyCheckTest {
   }
 
   @Test
-  void checksNoOtherVolume() {
-    assertEquals(Optional.empty(), check.blocker(new VolumeName("docker")));
-    assertEquals(List.of(), runner.executed());
+  void startsNoHealOfSharedVolumeWhileOneNodeCannotReachOneBrick() {
+    respond(brick("pi1", LOCAL, PI2, PI3), brick("pi2", LOCAL, PI3), brick("pi3", LOCAL, PI1, PI2));
+
+    assertInstanceOf(
+        DaemonResult.Busy.class,
+        check.startIfSafe(new VolumeName("docker"), () -> fail("the heal was started")));
   }
 
   private void respond(String... bricks) {
     runner.respond(
-        "volume status blocks clients",
+        " clients",
         "<cliOutput><opRet>0</opRet><volStatus><volumes><volume>"
             + String.join("", bricks)
             + "</volume></volumes></volStatus></cliOutput>");

@@ -29,6 +29,7 @@ class PendingHealLookupTest {
   void scriptSuccessfulHeal() {
     runner
         .respond("volume heal data", "Launching heal operation has been successful")
+        .respond(" clients", GlusterSamples.NO_CLIENTS)
         .respond("mkdir", "")
         .respond("touch", "")
         .respond("umount", "")
@@ -95,7 +96,7 @@ class PendingHealLookupTest {
     gluster.heal(new VolumeName("data"));
 
     assertTrue(runner.executedMatching("shadow").isEmpty(), runner.executed().toString());
-    assertTrue(runner.executedMatching("stat").isEmpty(), runner.executed().toString());
+    assertTrue(runner.executedMatching("stat --").isEmpty(), runner.executed().toString());
   }
 
   @Test
