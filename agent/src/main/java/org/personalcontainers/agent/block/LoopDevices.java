@@ -92,6 +92,7 @@ public final class LoopDevices implements BlockDevices {
   private final SystemdClient commands;
   private final ContainerStopper docker;
   private final BrickFirewall firewall;
+  private final AbortedJournalDetector journals;
   private final CachedFact<Boolean> fenceLoaded;
 
   /** Guards the state file and the attaches in progress. No command runs while it is held. */
@@ -105,6 +106,7 @@ public final class LoopDevices implements BlockDevices {
     this.commands = new SystemdClient(runner);
     this.docker = new ContainerStopper(files.resolve("/run/docker.sock"));
     this.firewall = new BrickFirewall(files, runner);
+    this.journals = new AbortedJournalDetector(files, runner);
     this.fenceLoaded =
         new CachedFact<>(cacheTtl, System::nanoTime, () -> Fact.known(firewall.isLoaded()));
   }
@@ -144,6 +146,7 @@ public final class LoopDevices implements BlockDevices {
     if (!isWritable(volume, record)) {
       return new BlockStatus.Device(record.generation(), BlockStatus.State.FAILED, 0, 0);
     }
+    journals.check(volume, record.device());
     File space = files.resolve(volume.mountPoint().value()).toFile();
     long total = space.getTotalSpace();
     if (total == 0) {

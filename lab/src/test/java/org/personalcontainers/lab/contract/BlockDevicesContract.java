@@ -227,7 +227,7 @@ abstract class BlockDevicesContract extends PortContract {
     return awaitKnown(blocks(node)::status);
   }
 
-  private BlockStatus.Device device(NodePorts node) {
+  BlockStatus.Device device(NodePorts node) {
     return require(status(node).devices(), VOLUME);
   }
 

@@ -23,6 +23,7 @@ import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.ShardChecksums;
@@ -174,6 +175,41 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
     String micros =
         node.output("systemctl", "show", "--value", property, VOLUME.clientMount().value());
     return Duration.of(Long.parseLong(micros.strip()), ChronoUnit.MICROS);
+  }
+
+  /** SQLite does this when it cannot roll back its journal. */
+  @Test
+  void reportsFailedDeviceIfAnAppOnlyRepeatsAFailedSync() {
+    List<NodePorts> all = store();
+    NodePorts holder = all.getFirst();
+    assertDone(() -> blocks(holder).attach(VOLUME, 1, Optional.of(SIZE)));
+    RealNode node = lab.node(holder.name());
+    String app =
+        """
+        import contextlib, os, subprocess, sys, time
+        file = os.open(sys.argv[1] + "/file", os.O_RDWR | os.O_CREAT)
+        os.pwrite(file, b"old", 0)
+        os.fsync(file)
+        os.pwrite(file, b"new", 0)
+        subprocess.run(["nft", sys.argv[2]], check=True)
+        with contextlib.suppress(OSError):
+            os.fsync(file)
+        subprocess.run(["nft", "delete table ip test"], check=True)
+        while True:
+            with contextlib.suppress(OSError):
+                os.fsync(file)
+            time.sleep(0.2)
+        """;
+    String cut =
+        "table ip test { chain out { type filter hook output priority 0; ip daddr { %s, %s } tcp dport 24009-24135 drop; }; }"
+            .formatted(all.get(1).address(), all.get(2).address());
+    node.output(
+        "systemd-run", "--unit=app", "python3", "-c", app, VOLUME.mountPoint().value(), cut);
+    try {
+      eventually(() -> device(holder).state() == BlockStatus.State.FAILED);
+    } finally {
+      node.output("systemctl", "stop", "app");
+    }
   }
 
   @Test
