@@ -23,7 +23,9 @@ public record MountSwitchJob(CommandRunner runner, BackgroundJob.AwaitMounts job
         throw new IOException(
             String.join(", ", mounts)
                 + " still uses the old bricks, so healing stays paused; check that the node reaches"
-                + " port 24007 of the storage nodes, and run on those: systemctl restart glusterd");
+                + " port 24007 of the storage nodes. If it does, run pkill -KILL -f 'glusterfs .* ("
+                + String.join("|", mounts)
+                + ")$' on it, which restarts the mount and its containers");
       }
       Thread.sleep(POLL_INTERVAL);
     }
