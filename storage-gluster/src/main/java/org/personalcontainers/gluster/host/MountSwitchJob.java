@@ -25,7 +25,7 @@ public record MountSwitchJob(CommandRunner runner, BackgroundJob.AwaitMounts job
                 + " still uses the old bricks, so healing stays paused; check that the node reaches"
                 + " port 24007 of the storage nodes. If it does, run pkill -KILL -f 'glusterfs .* ("
                 + String.join("|", mounts)
-                + ")$' on it, which restarts the mount and its containers");
+                + ")$' on that node, which restarts the mount and its containers");
       }
       Thread.sleep(POLL_INTERVAL);
     }
