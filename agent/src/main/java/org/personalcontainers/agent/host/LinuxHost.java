@@ -263,9 +263,11 @@ public final class LinuxHost implements HostSystem {
   public DaemonResult writeHosts(SortedMap<NodeName, IpAddress> entries) {
     return apply(
         () -> {
-          // Written last, because the step is not repeated once the hosts file is correct.
+          // Comes first, because the step is not repeated once the hosts file is correct.
           cloudInit.update(entries);
           hosts.write(entries);
+          // The mount units contain this node's address.
+          mounts.refreshUnits();
         });
   }
 

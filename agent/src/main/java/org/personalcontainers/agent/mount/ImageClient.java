@@ -2,7 +2,6 @@ package org.personalcontainers.agent.mount;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -42,18 +41,12 @@ public record ImageClient(NodeFileSystem files, CommandRunner runner, BlockVolum
             .read(SystemdClient.UNIT_DIRECTORY + storeUnit)
             .flatMap(MountUnit::parse)
             .orElseThrow(() -> new IOException(storeUnit + " is missing"));
-    List<String> servers = new ArrayList<>();
-    if (files.exists("/var/lib/glusterd/vols/" + BlockVolumeName.STORE)
-        || store.servers().isEmpty()) {
-      servers.add("localhost");
-    }
-    store.servers().stream()
-        .sorted(Comparator.comparing(fenced::contains))
-        .forEach(server -> servers.add(server.value()));
-    String backups =
-        servers.size() == 1
-            ? ""
-            : ",backup-volfile-servers=" + String.join(":", servers.subList(1, servers.size()));
+    List<NodeName> nodes =
+        store.servers().stream().sorted(Comparator.comparing(fenced::contains)).toList();
+    VolfileServers servers =
+        files.exists("/var/lib/glusterd/vols/" + BlockVolumeName.STORE)
+            ? VolfileServers.localFirst(nodes, VolfileServers.self(files))
+            : VolfileServers.of(nodes, VolfileServers.self(files));
     files.createPrivateDirectory(BlockVolumeName.CLIENT_ROOT.value());
     SystemdClient commands = new SystemdClient(runner);
     commands.runChecked(
@@ -64,12 +57,12 @@ public record ImageClient(NodeFileSystem files, CommandRunner runner, BlockVolum
             "--collect",
             "--no-ask-password",
             "--type=glusterfs",
-            "--options=" + OPTIONS + backups,
+            "--options=" + OPTIONS + servers.backupOption(),
             "--property=After=" + escaped(storeUnit),
             "--property=Before=docker.service " + escaped(MountUnit.name(volume.mountPoint())),
             // The kernel needs this process to free the memory of unwritten pages.
             "--property=OOMScoreAdjust=-1000",
-            servers.getFirst() + ":/" + BlockVolumeName.STORE,
+            servers.source(BlockVolumeName.STORE),
             volume.clientMount().value()),
         "");
     return commands

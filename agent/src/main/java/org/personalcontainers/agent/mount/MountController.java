@@ -159,7 +159,7 @@ public final class MountController {
   /** Returns the unit's files that are missing or different on disk. */
   private Map<String, String> outdatedFiles(MountUnit unit) throws IOException {
     Map<String, String> outdated = new LinkedHashMap<>();
-    for (Map.Entry<String, String> file : unit.files().entrySet()) {
+    for (Map.Entry<String, String> file : unit.files(VolfileServers.self(files)).entrySet()) {
       if (!files.read(file.getKey()).equals(Optional.of(file.getValue()))) {
         outdated.put(file.getKey(), file.getValue());
       }

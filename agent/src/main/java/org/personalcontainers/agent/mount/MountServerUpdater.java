@@ -28,7 +28,7 @@ public record MountServerUpdater(Path root, CommandRunner runner) {
                         && !Set.copyOf(old.servers()).equals(Set.copyOf(unit.servers())))
             .isPresent();
     if (outdated) {
-      files.write(path, unit.text());
+      files.write(path, unit.text(VolfileServers.self(files)));
       new SystemdClient(runner).daemonReload();
     }
   }

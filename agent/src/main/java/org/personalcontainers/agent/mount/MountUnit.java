@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.agent.network.HostsFile;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
@@ -113,9 +114,17 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
           mountPoint, new MountStatus.Source.Directory(new HostPath(what)), List.of());
     }
     List<NodeName> servers =
-        Stream.concat(Stream.of(matcher.group(1)), backupServers(text)).map(NodeName::new).toList();
+        Stream.concat(Stream.of(matcher.group(1)), backupServers(text))
+            .filter(host -> !isAddress(host))
+            .map(NodeName::new)
+            .toList();
     return new MountUnit(
         mountPoint, new MountStatus.Source.Volume(new VolumeName(matcher.group(2))), servers);
+  }
+
+  /** The only address is the one that {@link VolfileServers} adds for this node. */
+  private static boolean isAddress(String host) {
+    return InvalidValueException.ifValid(() -> new IpAddress(host)).isPresent();
   }
 
   private static Stream<String> backupServers(String text) {
@@ -135,14 +144,14 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
   }
 
   /** Returns the content of all files that the mount needs, by path. The mount unit is last. */
-  Map<String, String> files() {
+  Map<String, String> files(Optional<HostsFile.Entry> self) {
     Map<String, String> files = new LinkedHashMap<>();
     if (source instanceof MountStatus.Source.Volume) {
       files.put(READY_SCRIPT, READY_SCRIPT_TEXT);
       files.put(SystemdClient.UNIT_DIRECTORY + READY_UNIT, READY_UNIT_TEXT);
     }
     files.put(SystemdClient.UNIT_DIRECTORY + dockerDropIn(), dockerDropInText());
-    files.put(SystemdClient.UNIT_DIRECTORY + name(), text());
+    files.put(SystemdClient.UNIT_DIRECTORY + name(), text(self));
     return files;
   }
 
@@ -181,10 +190,11 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
     return plain ? String.valueOf(next) : "\\x%02x".formatted((int) next);
   }
 
-  String text() {
+  String text(Optional<HostsFile.Entry> self) {
     return HEADER
         + switch (source) {
-          case MountStatus.Source.Volume(VolumeName volume) -> text(volume);
+          case MountStatus.Source.Volume(VolumeName volume) ->
+              text(volume, VolfileServers.of(servers, self));
           case MountStatus.Source.Directory(HostPath directory) -> text(directory);
           case MountStatus.Source.Other(String what) ->
               throw new IllegalArgumentException("cannot mount " + what + ": unsupported source");
@@ -193,30 +203,25 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
   }
 
   /** Uses Wants instead of Requires, so that the mount is attempted even if the bricks are late. */
-  private String text(VolumeName volume) {
+  private String text(VolumeName volume, VolfileServers hosts) {
     return """
     [Unit]
     Description=Volume %1$s at %2$s
     After=glusterd.service %3$s%1$s.service
     Wants=glusterd.service %3$s%1$s.service
     [Mount]
-    What=%4$s:/%1$s
+    What=%4$s
     Where=%2$s
     Type=glusterfs
     Options=_netdev,nosuid,nodev%5$s
     TimeoutSec=60
     """
         .formatted(
-            volume, unitValue(mountPoint), READY_UNIT_PREFIX, firstServer(), backupServersOption());
-  }
-
-  private String firstServer() {
-    return servers.isEmpty() ? "localhost" : servers.getFirst().value();
-  }
-
-  private String backupServersOption() {
-    String others = servers.stream().skip(1).map(NodeName::value).collect(Collectors.joining(":"));
-    return others.isEmpty() ? "" : ",backup-volfile-servers=" + others;
+            volume,
+            unitValue(mountPoint),
+            READY_UNIT_PREFIX,
+            hosts.source(volume),
+            hosts.backupOption());
   }
 
   /** The condition stops systemd from creating a missing source directory on the wrong disk. */

@@ -79,6 +79,15 @@ public final class HostsFile {
     return hosts(lines().managed);
   }
 
+  /** Returns this machine's managed entry. */
+  public Optional<Entry> localEntry() throws IOException {
+    String hostname = localHostname().orElse("");
+    return lines().managed.stream()
+        .flatMap(line -> entry(line).stream())
+        .filter(entry -> entry.name().value().equals(hostname))
+        .findFirst();
+  }
+
   private Sections lines() throws IOException {
     return Sections.of(files.read(path).orElse(""));
   }
@@ -165,7 +174,8 @@ public final class HostsFile {
         () -> new Entry(new NodeName(fields[1]), new IpAddress(fields[0])));
   }
 
-  private record Entry(NodeName name, IpAddress address) {}
+  /** A line of the managed block. */
+  public record Entry(NodeName name, IpAddress address) {}
 
   /**
    * The file split into the managed block and the text before and after it. If the end marker was

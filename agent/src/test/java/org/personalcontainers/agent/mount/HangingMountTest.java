@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,7 @@ class HangingMountTest {
 
   private void assertMount(MountStatus.Health observed, Class<? extends DaemonResult> result)
       throws IOException {
-    write("etc/systemd/system/" + UNIT.name(), UNIT.text());
+    write("etc/systemd/system/" + UNIT.name(), UNIT.text(Optional.empty()));
     MountController mounts =
         new MountController(new NodeFileSystem(root), (_, argv, _) -> run(argv));
     assertEquals(

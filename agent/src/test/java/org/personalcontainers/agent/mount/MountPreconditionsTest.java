@@ -113,7 +113,7 @@ class MountPreconditionsTest {
   /** A stamp changes whenever its file is rewritten. */
   private List<Optional<String>> stamps() {
     NodeFileSystem later = new NodeFileSystem(root, () -> Long.MAX_VALUE);
-    return UNIT.files().keySet().stream().map(later::stamp).toList();
+    return UNIT.files(Optional.empty()).keySet().stream().map(later::stamp).toList();
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -32,7 +33,7 @@ class MountServerUpdaterTest {
 
   private static String unit(VolumeName volume, List<NodeName> servers) {
     return new MountUnit(VolumeSpec.DEFAULT_MOUNT, new MountStatus.Source.Volume(volume), servers)
-        .text();
+        .text(Optional.empty());
   }
 
   @Test

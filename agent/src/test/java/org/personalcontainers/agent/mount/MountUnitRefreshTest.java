@@ -2,6 +2,7 @@ package org.personalcontainers.agent.mount;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,18 +47,22 @@ class MountUnitRefreshTest {
   void mount() throws IOException {
     files = new NodeFileSystem(root);
     files.write("/proc/1/mountinfo", "");
-    for (Map.Entry<String, String> file : UNIT.files().entrySet()) {
+    for (Map.Entry<String, String> file : UNIT.files(Optional.empty()).entrySet()) {
       files.write(file.getKey(), file.getValue());
     }
   }
 
   private void startAgent() throws IOException {
+    host().refresh();
+  }
+
+  private LinuxHost host() {
     CommandRunner runner =
         (_, argv, _) -> {
           commands.add(String.join(" ", argv));
           return new CommandRunner.Exited(0, "", "");
         };
-    new LinuxHost(root, runner, Duration.ZERO, (_, _) -> {}).refresh();
+    return new LinuxHost(root, runner, Duration.ZERO, (_, _) -> {});
   }
 
   /** No step is planned for a working mount, so the files would otherwise never be updated. */
@@ -67,6 +73,17 @@ class MountUnitRefreshTest {
     startAgent();
     assertEquals(Optional.of(UNIT.dockerDropInText()), files.read(DROP_IN));
     assertEquals(List.of("systemctl daemon-reload"), commands);
+  }
+
+  @Test
+  void followsAddressOfThisNode() throws IOException {
+    files.write("/proc/sys/kernel/hostname", "pi1\n");
+    for (String address : List.of("10.0.0.1", "10.0.0.9")) {
+      host().writeHosts(new TreeMap<>(Map.of(new NodeName("pi1"), new IpAddress(address))));
+      String text = files.read(SystemdClient.UNIT_DIRECTORY + UNIT.name()).orElseThrow();
+      assertTrue(text.contains("What=" + address + ":/docker\n"), text);
+      assertTrue(text.contains("backup-volfile-servers=pi1:pi2\n"), text);
+    }
   }
 
   @Test
@@ -89,7 +106,7 @@ class MountUnitRefreshTest {
 
   @Test
   void ignoresForeignUnits() throws IOException {
-    String foreign = UNIT.text().replace(MountUnit.HEADER, "");
+    String foreign = UNIT.text(Optional.empty()).replace(MountUnit.HEADER, "");
     files.write(SystemdClient.UNIT_DIRECTORY + UNIT.name(), foreign);
     files.remove(DROP_IN);
     startAgent();

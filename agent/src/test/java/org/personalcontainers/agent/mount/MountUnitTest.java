@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.personalcontainers.agent.network.HostsFile;
 import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MountStatus;
@@ -38,16 +40,18 @@ class MountUnitTest {
 
   @Test
   void listsBackupVolfileServers() {
-    String text = of("/mnt/data", "pi1", "pi2", "pi3").text();
+    String text = of("/mnt/data", "pi1", "pi2", "pi3").text(Optional.empty());
     assertTrue(text.contains("What=pi1:/data\n"), text);
     assertTrue(text.contains("backup-volfile-servers=pi2:pi3\n"), text);
-    assertTrue(of("/mnt/data", "pi1").text().contains("Options=_netdev,nosuid,nodev\n"), text);
+    assertTrue(
+        of("/mnt/data", "pi1").text(Optional.empty()).contains("Options=_netdev,nosuid,nodev\n"),
+        text);
   }
 
   /** A mount that starts before the bricks fails permanently. */
   @Test
   void volumeMountStartsAfterReadyUnit() {
-    List<String> lines = of("/mnt/data").text().lines().toList();
+    List<String> lines = of("/mnt/data").text(Optional.empty()).lines().toList();
     String dependencies = "glusterd.service personal-containers-gluster-ready@data.service";
     assertTrue(
         lines.containsAll(List.of("After=" + dependencies, "Wants=" + dependencies)),
@@ -77,21 +81,22 @@ class MountUnitTest {
   @ParameterizedTest
   @MethodSource("units")
   void parsesGeneratedUnit(MountUnit unit) {
-    Optional<MountUnit> parsed = MountUnit.parse(unit.text());
-    assertEquals(Optional.of(unit.files()), parsed.map(MountUnit::files));
+    var self = Optional.of(new HostsFile.Entry(new NodeName("pi1"), new IpAddress("10.0.0.1")));
+    Optional<MountUnit> parsed = MountUnit.parse(unit.text(self));
+    assertEquals(Optional.of(unit.files(self)), parsed.map(same -> same.files(self)));
   }
 
   @Test
   void rejectsEditedUnit() {
-    String text = of("/mnt/data", "pi1").text();
+    String text = of("/mnt/data", "pi1").text(Optional.empty());
     assertEquals(
         Optional.empty(), MountUnit.parse(text.replace("What=pi1:/data", "What=LABEL=data")));
-    assertEquals(Optional.empty(), MountUnit.parse(text.replace("What=pi1", "What=10.0.0.1")));
+    assertEquals(Optional.empty(), MountUnit.parse(text.replace("What=pi1", "What=nas.lan")));
     assertEquals(Optional.empty(), MountUnit.parse(MountUnit.HEADER));
   }
 
   @Test
   void escapesPercentSign() {
-    assertTrue(of("/mnt/50%").text().contains("Where=/mnt/50%%\n"));
+    assertTrue(of("/mnt/50%").text(Optional.empty()).contains("Where=/mnt/50%%\n"));
   }
 }

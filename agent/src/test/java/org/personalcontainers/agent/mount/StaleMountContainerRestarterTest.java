@@ -242,7 +242,7 @@ class StaleMountContainerRestarterTest {
     assertEquals(List.of(), actions);
     MountStatus.Source docker = new MountStatus.Source.Volume(new VolumeName("docker"));
     MountUnit unit = new MountUnit(POINT, docker, List.of());
-    write("etc/systemd/system/" + unit.name(), unit.text());
+    write("etc/systemd/system/" + unit.name(), unit.text(Optional.empty()));
     assertEquals(2, mounts.restartStaleContainers().size());
     assertEquals(BOTH, actions);
   }

@@ -40,6 +40,21 @@ final class MoveBrickDrill implements Drill {
       done
       """;
 
+  /**
+   * After each restart, the mount tries its next server. It must reach one, or it never learns of
+   * the new bricks.
+   */
+  private static final String RESTART_GLUSTERD =
+      """
+      pid=$(pgrep -f '^[^ ]*glusterfs .* /opt/docker$')
+      until ss -tnpH state established dport = :24007 not dst "$1" not dst 127.0.0.0/8 | grep -q "pid=$pid,"; do
+        systemctl reset-failed glusterd
+        systemctl restart glusterd
+        timeout 30 sh -c "until ss -tnpH state established dport = :24007 | grep -q pid=$pid,; do sleep 0.2; done" ||
+          { echo 'the mount has lost its connection to glusterd' >&2; exit 1; }
+      done
+      """;
+
   @Override
   public String name() {
     return "move-brick";
@@ -55,6 +70,8 @@ final class MoveBrickDrill implements Drill {
     RealNode node = context.node("pi1");
     VolumeBricks bricks = new VolumeBricks(context, node);
     try (ChecksumWriter writer = ChecksumWriter.start(context.node("pi2")).slowly()) {
+      node.outputWithin(TIMEOUT, "sh", "-c", RESTART_GLUSTERD, "sh", node.address());
+      context.awaitHealthy(System.nanoTime(), "glusterd restarted");
       refusesSmallDisk(context, node);
 
       List<String> before = bricks.list();

@@ -87,7 +87,7 @@ record PackageDependencies(String root) {
           Map.entry("agent.join", Set.of()),
           Map.entry("agent.login", Set.of("agent.jobs", "agent.network")),
           Map.entry("agent.logs", Set.of("agent.docker.client")),
-          Map.entry("agent.mount", Set.of("agent.docker", "agent.system")),
+          Map.entry("agent.mount", Set.of("agent.docker", "agent.network", "agent.system")),
           Map.entry("agent.network", Set.of("agent.system")),
           Map.entry("agent.prometheus", Set.of("agent.docker.client")),
           Map.entry("agent.runtime", Set.of("agent.docker", "agent.network", "agent.system")),
