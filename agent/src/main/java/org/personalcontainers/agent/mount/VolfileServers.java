@@ -39,7 +39,7 @@ record VolfileServers(List<String> hosts) {
         Stream.concat(Stream.of(local), nodes.stream().map(NodeName::value)).toList());
   }
 
-  /** A single server needs none, so that its mounts do not depend on the network. */
+  /** Returns empty for a volume on one node, which must still mount if the network changes. */
   private static Optional<String> localAddress(
       List<NodeName> nodes, Optional<HostsFile.Entry> self) {
     return self.map(HostsFile.Entry::address)
