@@ -21,6 +21,10 @@ record RoutingSnapshot(
    */
   private static final Set<String> TRUE_VALUES = Set.of("1", "t", "T", "true", "True", "TRUE");
 
+  /** The states of a task that has a node, and that the node starts without further orders. */
+  private static final Set<String> STARTING_STATES =
+      Set.of("assigned", "accepted", "preparing", "ready", "starting");
+
   RoutingSnapshot {
     services = exposed(services);
     networks = networks.stream().filter(network -> text(network, "Scope").equals("swarm")).toList();
@@ -43,11 +47,55 @@ record RoutingSnapshot(
   }
 
   boolean hasStartingTask() {
+    return tasks.stream().anyMatch(task -> shouldRun(task) && !state(task).equals("running"));
+  }
+
+  Set<String> serviceIds() {
+    return ids(services);
+  }
+
+  /** Returns the ids of the services that have a running task. */
+  Set<String> runningServiceIds() {
     return tasks.stream()
-        .anyMatch(
-            task ->
-                text(task, "DesiredState").equals("running")
-                    && !text(task.path("Status"), "State").equals("running"));
+        .filter(task -> shouldRun(task) && state(task).equals("running"))
+        .map(task -> text(task, "ServiceID"))
+        .collect(Collectors.toSet());
+  }
+
+  Set<String> startingTaskIds(Set<String> serviceIds) {
+    return ids(
+        tasks.stream()
+            .filter(task -> shouldRun(task) && STARTING_STATES.contains(state(task)))
+            .filter(task -> serviceIds.contains(text(task, "ServiceID")))
+            .toList());
+  }
+
+  private static Set<String> ids(List<ObjectNode> objects) {
+    return objects.stream().map(object -> text(object, "ID")).collect(Collectors.toSet());
+  }
+
+  /** Returns a copy in which the tasks with these ids are running. */
+  RoutingSnapshot withRunning(Set<String> ids) {
+    return new RoutingSnapshot(
+        services,
+        networks,
+        tasks.stream()
+            .map(task -> ids.contains(text(task, "ID")) ? asRunning(task) : task)
+            .toList());
+  }
+
+  private static ObjectNode asRunning(ObjectNode task) {
+    ObjectNode copy = task.deepCopy();
+    copy.putObject("Status").put("State", "running");
+    return copy;
+  }
+
+  private static boolean shouldRun(ObjectNode task) {
+    return text(task, "DesiredState").equals("running");
+  }
+
+  private static String state(ObjectNode task) {
+    return text(task.path("Status"), "State");
   }
 
   static List<ObjectNode> exposed(List<ObjectNode> services) {
@@ -59,8 +107,7 @@ record RoutingSnapshot(
   }
 
   private static List<ObjectNode> tasksOf(List<ObjectNode> services, List<ObjectNode> tasks) {
-    Set<String> ids =
-        services.stream().map(service -> text(service, "ID")).collect(Collectors.toSet());
+    Set<String> ids = ids(services);
     return tasks.stream().filter(task -> ids.contains(text(task, "ServiceID"))).toList();
   }
 

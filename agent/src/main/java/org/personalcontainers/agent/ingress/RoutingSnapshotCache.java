@@ -16,6 +16,7 @@ final class RoutingSnapshotCache {
 
   private final RoutingSource source;
   private final MonotonicClock clock;
+  private final UnconfirmedTasks unconfirmedTasks;
   private final ExpiringValue<Fact<RoutingSnapshot>> latest;
   private volatile Optional<Timestamped> lastKnown = Optional.empty();
 
@@ -27,6 +28,7 @@ final class RoutingSnapshotCache {
   RoutingSnapshotCache(RoutingSource source, MonotonicClock clock) {
     this.source = source;
     this.clock = clock;
+    this.unconfirmedTasks = new UnconfirmedTasks(clock);
     this.latest = new ExpiringValue<>(this::load, RoutingSnapshotCache::timeToLive, clock);
   }
 
@@ -83,9 +85,10 @@ final class RoutingSnapshotCache {
       markChanged();
     }
 
-    result
+    Fact<RoutingSnapshot> served = unconfirmedTasks.apply(result);
+    served
         .ifKnown()
         .ifPresent(snapshot -> lastKnown = Optional.of(new Timestamped(snapshot, clock.now())));
-    return result;
+    return served;
   }
 }

@@ -295,6 +295,80 @@ class DockerSocketProxyTest {
     assertEquals(503, get("/tasks", BLOG_TASKS_FILTER).status());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "preparing, 6, running",
+    "starting, 119, running",
+    "starting, 4, unavailable",
+    "starting, 120, unavailable",
+    "pending, 6, unavailable",
+    "failed, 6, unavailable"
+  })
+  void routesToStartingTaskWhileSwarmHasNoLeader(String state, int seconds, String expected)
+      throws IOException {
+    replaceBlogTasks(state);
+    loseLeader(Duration.ofSeconds(seconds));
+    assertEquals(expected, pollBlogTask());
+    assertTrue(Files.notExists(directory.resolve("ingress").resolve(CurrentRoutesMarker.NAME)));
+  }
+
+  @Test
+  void doesNotRouteToStartingTaskBesideRunningOne() throws IOException {
+    assertResponse("services", get("/services"));
+    loseLeader(Duration.ofSeconds(6));
+    assertEquals("unavailable", pollBlogTask());
+  }
+
+  /** Some apps fail their health check until their setup page is closed. */
+  @Test
+  void doesNotRouteToServiceThatHasNeverRun() throws IOException {
+    reportBlogTasks("starting");
+    assertEquals("starting", pollBlogTask());
+    loseLeader(Duration.ofSeconds(6));
+    assertEquals("unavailable", pollBlogTask());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"failed, 1, failed", "starting, 28, running", "starting, 29, starting"})
+  void keepsUnconfirmedRouteWhileNodeReportsToNewLeader(String state, int seconds, String expected)
+      throws IOException {
+    replaceBlogTasks("preparing");
+    loseLeader(Duration.ofSeconds(6));
+    pollBlogTask();
+
+    docker.respondWith("/services", 200, FakeSwarmApi.resource("docker/services.json"));
+    advance(Duration.ofSeconds(1));
+    assertEquals("running", pollBlogTask());
+
+    reportBlogTasks(state);
+    advance(Duration.ofSeconds(seconds));
+    assertEquals(expected, pollBlogTask());
+  }
+
+  private void replaceBlogTasks(String state) throws IOException {
+    assertEquals("running", pollBlogTask());
+    reportBlogTasks(state);
+    advance(Duration.ofSeconds(1));
+    assertEquals(state, pollBlogTask());
+  }
+
+  private void reportBlogTasks(String state) {
+    String tasks = FakeSwarmApi.resource("docker/tasks.json");
+    docker.respondWith("/tasks", 200, tasks.replaceAll("(\"State\": *\")\\w+", "$1" + state));
+  }
+
+  private void loseLeader(Duration time) {
+    docker.respondWith("/services", 500, FakeSwarmApi.NOT_A_MANAGER);
+    advance(time);
+  }
+
+  /** Runs a provider pass, and returns the state of the blog's first task. */
+  private String pollBlogTask() throws IOException {
+    return get("/services").status() == 503
+        ? "unavailable"
+        : JSON.readTree(get("/tasks", BLOG_TASKS_FILTER).body()).at("/0/Status/State").asText();
+  }
+
   @Test
   void marksRoutesAsCurrentOnlyWhileDockerProvidesThem() throws IOException {
     Path marker = directory.resolve("ingress").resolve(CurrentRoutesMarker.NAME);

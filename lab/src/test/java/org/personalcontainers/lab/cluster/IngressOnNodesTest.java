@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.lab.drill.PacketFilter;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.RealNode;
@@ -73,6 +74,51 @@ class IngressOnNodesTest extends IngressContract {
       cluster.boot(dead.name(), BrickDiskState.ATTACHED);
     }
     ingress.awaitServing(dead);
+  }
+
+  /** Comes last, because it leaves a health check that a new task never passes. */
+  @Test
+  @Order(23)
+  void servesTaskThatStartsWhileSwarmHasNoLeader() {
+    Await.until(TIMEOUT, "the swarm to have a leader", () -> taskState().equals("running"));
+    pi1.shell(
+        "docker service update --detach --no-resolve-image --update-order stop-first"
+            + " --health-cmd 'test -e /tmp/ready' --health-interval 1s --health-start-period 10m"
+            + " podinfo_app");
+    for (RealNode node : cluster.nodes()) {
+      Await.until(
+          TIMEOUT,
+          node + " to wait for the task's health check",
+          () -> seesStartingTask(node) && !LabIngress.isServing(node));
+    }
+    RealNode host = taskNode();
+    List<AvailabilityProbe> probes;
+    try {
+      cluster.nodes().forEach(PacketFilter::isolateControlPlane);
+      host.shell("docker exec $(docker ps -q --filter name=podinfo_app) touch /tmp/ready");
+      // The old leader takes up to 20 s to step down, and its agent 10 s more to time out.
+      Await.until(
+          SWARM_LEADER_FAILOVER,
+          "all nodes to serve the app without a swarm leader",
+          () -> cluster.nodes().stream().allMatch(LabIngress::isServing));
+      probes = startProbes();
+    } finally {
+      cluster.nodes().forEach(PacketFilter::clear);
+    }
+    Await.until(TIMEOUT, "the swarm to confirm the task", () -> taskState().equals("running"));
+    probes.forEach(IngressContract::assertNoFailures);
+  }
+
+  private static boolean seesStartingTask(RealNode node) {
+    String socket = "/run/personal-containers/ingress/docker.sock";
+    return node.run("curl", "-s", "--unix-socket", socket, "http://agent/tasks")
+        .out()
+        .contains("\"starting\"");
+  }
+
+  private String taskState() {
+    String task = "$(docker service ps -q -f desired-state=running podinfo_app)";
+    return pi1.run("sh", "-c", "docker inspect -f '{{.Status.State}}' " + task).out().strip();
   }
 
   private RealNode taskNode() {
