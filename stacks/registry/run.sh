@@ -9,10 +9,9 @@ start() {
   server=$!
 }
 
-# A signal interrupts wait, so check that the server has exited.
+# Repeats the signal: a server that was just forked still has this shell's trap, and discards it.
 stop() {
-  kill $server
-  while kill -0 $server 2> /dev/null; do wait $server; done
+  while kill $server 2> /dev/null; do sleep 0.2; done
 }
 
 collect() {
