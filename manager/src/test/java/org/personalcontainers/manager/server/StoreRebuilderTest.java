@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +38,13 @@ import org.personalcontainers.manager.control.reconciler.ClusterStateDocument;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.RaftRole;
+import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.identity.ClusterCa;
 
@@ -146,6 +150,43 @@ class StoreRebuilderTest {
                           && Files.exists(file.resolve("export/cluster.json")))
               .count());
     }
+  }
+
+  @Test
+  void offersRecoveryIfLeaderWithoutLogIsElectedDuringDiagnosis() {
+    ClusterRecovery recovery = electDuringSurvey(FakeClusterAccess::fallBehindExport);
+
+    assertEquals(RecoveryDiagnosis.Situation.RAFT_LOGS_LOST, recovery.diagnose(LOCAL).situation());
+  }
+
+  @Test
+  void refusesRecoveryIfLeaderWithCompleteLogIsElectedDuringDiagnosis() {
+    ClusterRecovery recovery = electDuringSurvey(_ -> {});
+
+    assertEquals(409, assertThrows(ApiException.class, () -> recovery.diagnose(LOCAL)).status());
+  }
+
+  private ClusterRecovery electDuringSurvey(Consumer<FakeClusterAccess> afterElection) {
+    FakeClusterAccess cluster =
+        FakeClusterAccess.of(Path.of("src/test/resources/plans/stack-runs"));
+    cluster.write(
+        List.of(
+            new DocumentWrite.Put(
+                new DocumentName("authority"),
+                DocumentWrite.ABSENT,
+                DocumentContent.of(ClusterCa.create(new ClusterId("test")).pem()))));
+    cluster.setRaftMembers(SingleManagerFixture.PI1);
+    cluster.damageLog();
+    cluster.loseLeader();
+    EventLog events = new EventLog(SingleManagerFixture.PI1, InstantSource.system());
+    return new ClusterRecovery(
+        new ApiContext(cluster, InstantSource.system(), events, new FakeAgents()),
+        SingleManagerFixture.PI1,
+        _ -> {
+          cluster.follow(new MemberId(new NodeName("pi2"), "0123456789abcdef"));
+          afterElection.accept(cluster);
+          return BoundedHttpClient.unix(directory.resolve("missing.sock"));
+        });
   }
 
   /** Without the new store, a missing Raft directory makes the manager delete its keys. */

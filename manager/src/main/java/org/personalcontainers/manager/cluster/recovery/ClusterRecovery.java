@@ -132,19 +132,26 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
     return context.cluster().localStore();
   }
 
+  private LocalStore.Copy newestCopy() throws IOException {
+    return store()
+        .newest()
+        .orElseThrow(
+            () ->
+                ApiException.conflict(
+                    "cannot recover on %s: its manager has no copy of the cluster state"
+                        .formatted(self),
+                    "run the command on another manager node, or restore /var/lib/personal-containers/manager from a backup"));
+  }
+
   private Findings examine(RequestContext request) throws IOException {
-    LocalStore.Copy copy =
-        store()
-            .newest()
-            .orElseThrow(
-                () ->
-                    ApiException.conflict(
-                        "cannot recover on %s: its manager has no copy of the cluster state"
-                            .formatted(self),
-                        "run the command on another manager node, or restore /var/lib/personal-containers/manager from a backup"));
+    ClusterSpec spec = RecoveredState.stateOf(newestCopy().documents()).spec();
+    SortedMap<NodeName, NodeSurvey> nodes = NodeSurvey.of(spec.nodes().values(), agents);
+    // A leader can be elected during the survey. Until then, the store may serve its export as if
+    // the log were complete, so the copy is read again after the leader.
+    boolean hasLeader = context.leader(self).isPresent();
+    LocalStore.Copy copy = newestCopy();
     ClusterState state = RecoveredState.stateOf(copy.documents());
-    SortedMap<NodeName, NodeSurvey> nodes = NodeSurvey.of(state.spec().nodes().values(), agents);
-    RecoveryCheck check = check(copy, nodes);
+    RecoveryCheck check = check(copy, hasLeader, nodes);
     RecoveryDiagnosis.Situation situation = check.situation();
     if (situation != RecoveryDiagnosis.Situation.OUTDATED_STATE) {
       requireUsable(copy, state);
@@ -188,7 +195,8 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
         recovered);
   }
 
-  private RecoveryCheck check(LocalStore.Copy copy, SortedMap<NodeName, NodeSurvey> nodes)
+  private RecoveryCheck check(
+      LocalStore.Copy copy, boolean hasLeader, SortedMap<NodeName, NodeSurvey> nodes)
       throws IOException {
     ClusterAccess cluster = context.cluster();
     SortedSet<NodeName> managers = new TreeSet<>(cluster.raftMembers());
@@ -199,7 +207,7 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
     return new RecoveryCheck(
         self,
         copy.version(),
-        context.leader(self).isPresent(),
+        hasLeader,
         cluster.state().flatMap(ClusterState::supersededBy).isPresent(),
         cluster.hasDamagedLog(),
         cluster.hasDamagedLog() && copy.export().isPresent(),

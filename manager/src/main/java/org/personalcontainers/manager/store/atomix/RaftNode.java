@@ -57,7 +57,7 @@ final class RaftNode
   private final AtomicBoolean suspended = new AtomicBoolean();
   private boolean promotionRequested;
 
-  /** The documents of the previous run, until this member applies an entry . */
+  /** The documents of the previous run, until this member applies an entry. */
   private volatile Optional<SortedMap<DocumentName, StoredDocument>> exported = Optional.empty();
 
   private boolean hasApplied;
@@ -234,7 +234,14 @@ final class RaftNode
   }
 
   SortedMap<DocumentName, StoredDocument> documents() {
-    return exported.orElseGet(() -> state().documents().all());
+    return exported
+        .filter(_ -> !followsLeaderAfterDamage())
+        .orElseGet(() -> state().documents().all());
+  }
+
+  /** The leader's log may be damaged too. The export would then hide that entries are lost. */
+  private boolean followsLeaderAfterDamage() {
+    return role() instanceof RaftRole.Follower && AtomixStore.hasDamagedLog(settings.directory());
   }
 
   RollbackRecovery recovery() {

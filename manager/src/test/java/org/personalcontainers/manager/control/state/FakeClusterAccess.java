@@ -55,6 +55,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  */
 public final class FakeClusterAccess implements ClusterAccess {
   private boolean logDamaged;
+  private volatile Optional<Path> newerExport = Optional.empty();
   private Optional<ClusterState> state = Optional.empty();
   private SortedMap<NodeName, Observation> observations = new TreeMap<>();
   private DocumentSet documents = DocumentSet.EMPTY;
@@ -144,6 +145,11 @@ public final class FakeClusterAccess implements ClusterAccess {
 
   public synchronized void damageLog() {
     logDamaged = true;
+  }
+
+  /** Makes the export newer than the documents of the store. */
+  public void fallBehindExport() {
+    newerExport = Optional.of(Path.of("export"));
   }
 
   @Override
@@ -352,8 +358,8 @@ public final class FakeClusterAccess implements ClusterAccess {
                 current ->
                     new Copy(
                         new StateVersion(current.epoch(), current.ledger().revision(), 1),
-                        Optional.empty(),
-                        DocumentSet.EMPTY.overwrite(
+                        newerExport,
+                        documents.overwrite(
                             1, List.of(ClusterStateDocument.write(current, DocumentWrite.ABSENT))),
                         List.of()));
       }

@@ -185,4 +185,21 @@ class FollowerRestartTest {
     eventually("a new write is committed", () -> tryWrite("fourth"));
     eventually("it replaces the export", () -> !hasLastWrite(store));
   }
+
+  @Test
+  void stopsServingExportOfLostLogWhenItFollowsLeader() throws IOException {
+    group.stop(TestRaftGroup.member(1));
+    group.stop(TestRaftGroup.member(2));
+    TestRaftGroup.delete(group.directory(MEMBER).resolve("log"));
+    AtomixStore store = group.open(MEMBER);
+    eventually("the documents are readable", () -> hasLastWrite(store));
+    ScriptedMember leader = new ScriptedMember(group.network(), TestRaftGroup.member(1), MEMBER);
+
+    eventually(
+        "it follows a leader with an empty log, and has no documents",
+        () -> {
+          leader.append(100, 0, 0, 0, 0).join();
+          return store.role() instanceof RaftRole.Follower && !hasLastWrite(store);
+        });
+  }
 }
