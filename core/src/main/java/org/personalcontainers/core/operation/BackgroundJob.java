@@ -24,7 +24,8 @@ public sealed interface BackgroundJob {
 
   /**
    * Looks up each file of a brick through a mount, which makes Gluster restore missing copies. A
-   * file from a local volume gets its Gluster ID, without which it cannot be copied.
+   * file from a local volume gets its Gluster ID, without which it cannot be copied. If copies
+   * differ in owner or mode and none is marked as outdated, the copy on the job's node wins.
    */
   record LookUpFiles(VolumeName volume, HostPath brick) implements BackgroundJob {
     @Override
@@ -239,7 +240,10 @@ public sealed interface BackgroundJob {
     }
   }
 
-  /** Waits until all mounts of the volume on the node write to a new brick too. */
+  /**
+   * Waits until all mounts of the volume on the node write to a new brick too. The result is the
+   * node's boot ID.
+   */
   record AwaitMounts(VolumeName volume, HostPath brick) implements BackgroundJob {
     @Override
     public String description() {

@@ -68,7 +68,7 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     unmount(mount);
     Files.createDirectories(mount);
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      runner.run(TIMEOUT, LookupMount.command(volume, mount.toString()));
+      runner.run(TIMEOUT, LookupMount.withLocalMetadata(volume, mount.toString()));
       if (isMounted(mount)) {
         return;
       }

@@ -9,6 +9,9 @@ import org.personalcontainers.core.spec.VolumeName;
  * The command for a temporary mount through which files are looked up, so that Gluster heals them.
  */
 final class LookupMount {
+  /** Otherwise, a change of metadata that succeeds on all bricks does not update the heal index. */
+  private static final String UPDATE_INDEX = "optimistic-change-log=off";
+
   private LookupMount() {}
 
   /**
@@ -45,27 +48,36 @@ final class LookupMount {
     return List.of("touch", "-a", "-c", mountPoint);
   }
 
-  /** Only a client with a special ID can look up the shards of the block store. */
   static List<String> command(VolumeName volume, String mountPoint) {
-    // Otherwise, a change of metadata that succeeds on all bricks does not update the heal index.
-    String updateIndex = "xlator-option=" + volume + "-replicate-0.optimistic-change-log=off";
-    return volume.equals(BlockVolumeName.STORE)
-        ? List.of(
-            "glusterfs",
-            "--volfile-server=localhost",
-            "--volfile-id=" + volume,
-            "--client-pid=-1",
-            "--" + updateIndex,
-            "--aux-gfid-mount",
-            "--fuse-mountopts=nosuid,nodev",
-            mountPoint)
-        : List.of(
-            "mount",
-            "-t",
-            "glusterfs",
-            "-o",
-            "aux-gfid-mount,nosuid,nodev," + updateIndex,
-            "localhost:/" + volume,
-            mountPoint);
+    return command(volume, mountPoint, List.of(UPDATE_INDEX));
+  }
+
+  /**
+   * If the copies of a file differ in their metadata without a mark, a lookup through this mount
+   * heals them from this node's brick. A full heal would prefer the brick of the node that Gluster
+   * chooses for it, even one that is still being filled.
+   */
+  static List<String> withLocalMetadata(VolumeName volume, String mountPoint) {
+    return command(volume, mountPoint, List.of("metadata-self-heal=on", UPDATE_INDEX));
+  }
+
+  /** Only a client with a special ID can look up the shards of the block store. */
+  private static List<String> command(VolumeName volume, String mountPoint, List<String> settings) {
+    List<String> options =
+        settings.stream().map(it -> "xlator-option=" + volume + "-replicate-0." + it).toList();
+    if (!volume.equals(BlockVolumeName.STORE)) {
+      String all = "aux-gfid-mount,nosuid,nodev," + String.join(",", options);
+      return List.of("mount", "-t", "glusterfs", "-o", all, "localhost:/" + volume, mountPoint);
+    }
+    return Stream.of(
+            Stream.of(
+                "glusterfs",
+                "--volfile-server=localhost",
+                "--volfile-id=" + volume,
+                "--client-pid=-1"),
+            options.stream().map("--"::concat),
+            Stream.of("--aux-gfid-mount", "--fuse-mountopts=nosuid,nodev", mountPoint))
+        .flatMap(part -> part)
+        .toList();
   }
 }

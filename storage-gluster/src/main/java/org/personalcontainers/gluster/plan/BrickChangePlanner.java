@@ -104,9 +104,8 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   /** A file that is copied earlier would miss the writes of a mount with the old list of bricks. */
   private void resumeHealing(BrickLocation added) {
     BackgroundJob job = new BackgroundJob.AwaitMounts(volume(), added.path());
-    String name = "switch-" + volume() + "-" + added.number();
     String phase = "connecting the mounts to the new brick";
-    List<OperationSteps.NodeJob> jobs = onRunningNodes(name, job);
+    List<OperationSteps.NodeJob> jobs = onRunningNodes(switchJob(added), job);
     if (steps.awaitJobs(phase, jobs).isPresent()) {
       steps.progress(phase, jobs.size(), jobs.size());
       context()
@@ -116,6 +115,10 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
           .map(bricks::resumeHealing)
           .ifPresent(steps::add);
     }
+  }
+
+  private String switchJob(BrickLocation added) {
+    return "switch-" + volume() + "-" + added.number();
   }
 
   /** A mount that switches while add-brick still runs can lose its open files. */
@@ -314,7 +317,13 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
 
   private void verify() {
     List<BrickLocation> added = bricks.changes().unverified();
-    if (!isHealthy() || !bricks.allConfirm(BrickChangePlanner::isHealed)) {
+    var interrupted =
+        new InterruptedCopyCheck(steps, volume(), source(), added, switchJob(added.getLast()));
+    boolean healthy = isHealthy();
+    if (healthy && !interrupted.isDone()) {
+      return;
+    }
+    if (!healthy || !bricks.allConfirm(BrickChangePlanner::isHealed)) {
       steps.progress("copying files to " + BrickLocation.describe(added) + pendingFiles(), 0, 0);
       return;
     }
