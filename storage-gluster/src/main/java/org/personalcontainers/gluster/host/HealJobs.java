@@ -1,6 +1,11 @@
 package org.personalcontainers.gluster.host;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -30,12 +35,23 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
 
   private static final int MAX_ATTEMPTS = 15;
 
+  /** Waits for any other lookup of the volume on this node, because they share a mount point. */
+  public String lookUpFiles(BackgroundJob.LookUpFiles job)
+      throws IOException, InterruptedException {
+    Path root = Files.createDirectories(Path.of(PendingHealLookup.MOUNT_ROOT));
+    try (FileChannel lock = FileChannel.open(root.resolve(job.volume() + ".lock"), CREATE, WRITE);
+        FileLock _ = lock.lock()) {
+      lookUpInNewMount(job);
+    }
+    return "";
+  }
+
   /**
    * Uses a new mount, because a client that has seen a directory while it was pending heal does not
    * restore its missing entries. A file that cannot be looked up is left to the heal, which reports
    * it.
    */
-  public String lookUpFiles(BackgroundJob.LookUpFiles job)
+  private void lookUpInNewMount(BackgroundJob.LookUpFiles job)
       throws IOException, InterruptedException {
     Path brick = Path.of(job.brick().value());
     Path mount = Path.of(PendingHealLookup.MOUNT_ROOT + job.volume() + ".lookup");
@@ -60,7 +76,6 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
       unmount(mount);
     }
     runner.run(STALL_TIME, List.of("sync", "--file-system", job.brick().value()));
-    return "";
   }
 
   /** Retries, because the bricks may still be starting after a boot. */

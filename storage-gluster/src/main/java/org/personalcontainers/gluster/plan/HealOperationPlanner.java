@@ -1,6 +1,7 @@
 package org.personalcontainers.gluster.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,7 +58,15 @@ record HealOperationPlanner(
     }
     return observed
         .map(actual -> created.bricks().subList(0, created.bricks().size() - actual.arbiters()))
-        .map(bricks -> new HealOperationPlanner(steps, volume, bricks));
+        .map(bricks -> new HealOperationPlanner(steps, volume, trustedFirst(bricks, created)));
+  }
+
+  /** The first lookup decides which metadata wins if copies differ without a mark. */
+  private static List<BrickLocation> trustedFirst(
+      List<BrickLocation> bricks, VolumeRecord.Created created) {
+    return bricks.stream()
+        .sorted(Comparator.comparing(brick -> !created.brickChanges().isTrusted(brick)))
+        .toList();
   }
 
   /** Gluster's own full heal reads only one brick, so it misses the files that this brick lacks. */
