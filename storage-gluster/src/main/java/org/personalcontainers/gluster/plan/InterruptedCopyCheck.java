@@ -14,10 +14,9 @@ import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 
 /**
- * Looks up all files of the source if a node has rebooted while new bricks were filled. Gluster
- * syncs neither a new file nor the mark that says that it is incomplete, so a power cut can lose
- * either. It cannot restore a file from a local volume by itself, because it does not know its
- * path.
+ * Looks up all files of the source brick if a node has rebooted during the copy to a new brick. A
+ * power cut can lose a copied file, or the mark that the copy is incomplete. Gluster alone cannot
+ * restore a file that is older than the source brick, because it has not recorded that file's path.
  *
  * @param startJob the job whose result is the boot ID of its node from before the copy
  */

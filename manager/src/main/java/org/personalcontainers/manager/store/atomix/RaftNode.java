@@ -239,7 +239,7 @@ final class RaftNode
         .orElseGet(() -> state().documents().all());
   }
 
-  /** The leader's log may be damaged too. The export would then hide that entries are lost. */
+  /** If the leader's log is damaged too, serving the export would hide the lost entries. */
   private boolean followsLeaderAfterDamage() {
     return role() instanceof RaftRole.Follower && AtomixStore.hasDamagedLog(settings.directory());
   }
