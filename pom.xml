@@ -779,6 +779,22 @@
                       <missingSrc>ignore</missingSrc>
                     </data>
                     <data>
+                      <src>${project.basedir}/src/heal-fix/heal-fix</src>
+                      <dst>/usr/share/personal-containers/heal-fix/heal-fix</dst>
+                      <type>file</type>
+                      <missingSrc>ignore</missingSrc>
+                      <mapper>
+                        <type>perm</type>
+                        <filemode>755</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <src>${project.basedir}/src/heal-fix/checked-heal.c</src>
+                      <dst>/usr/share/personal-containers/heal-fix/checked-heal.c</dst>
+                      <type>file</type>
+                      <missingSrc>ignore</missingSrc>
+                    </data>
+                    <data>
                       <src>${deb}/files/changelog.gz</src>
                       <dst>/usr/share/doc/${deb.package}/changelog.gz</dst>
                       <type>file</type>

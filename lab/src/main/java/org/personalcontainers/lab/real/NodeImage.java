@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Builds the system disk that every node starts from, once per recipe: a complete Debian on ext4.
@@ -76,7 +77,12 @@ final class NodeImage {
     }
     return packages.files().isEmpty()
         ? base
-        : derive(base, packages.hash(), packages.toString(), packages::installInto, progress);
+        : derive(
+            base,
+            packages.hash(),
+            packages.toString(),
+            tree -> installPackages(packages, tree),
+            progress);
   }
 
   /** Returns a cached copy of the base disk, on whose mounted tree the installer has run. */
@@ -102,6 +108,15 @@ final class NodeImage {
           "Docker 28 is available only for the host's architecture; use --docker 26");
     }
     runScript(recipe.docker28Script(), tree.toString(), DebianMirror.ofHost());
+  }
+
+  private void installPackages(BuiltPackages packages, Path tree) {
+    Stream<Path> directories = Stream.of(tree, disks.directory().resolve("heal-fix"));
+    runScript(
+        NodeImageRecipe.resource("install-packages.sh"),
+        Stream.concat(directories, packages.files().stream())
+            .map(Path::toString)
+            .toArray(String[]::new));
   }
 
   private void installKernel(Path tree) {

@@ -73,7 +73,7 @@ record NodeImageRecipe(
     }
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     try (InputStream stream = NodeImageRecipe.class.getResourceAsStream(name)) {
       return new String(
           Objects.requireNonNull(stream, name).readAllBytes(), StandardCharsets.UTF_8);

@@ -29,7 +29,9 @@ in_tree apt-get -q update
 in_tree apt-get -q -y --no-install-recommends install \
   systemd systemd-sysv dbus iproute2 iptables nftables ca-certificates procps openssh-server python3-minimal python3-apt kmod \
   docker.io docker-cli glusterfs-server glusterfs-client openjdk-25-jre-headless busybox-static \
-  curl netcat-openbsd openssl iputils-ping attr e2fsprogs util-linux rsync restic sqlite3 keepalived jq git less nano
+  curl netcat-openbsd openssl iputils-ping attr e2fsprogs util-linux rsync restic sqlite3 keepalived jq git less nano \
+  autoconf automake bison dpkg-dev flex gcc libtool make pkgconf python3 \
+  libacl1-dev libc6-dev libssl-dev libtirpc-dev liburcu-dev libxml2-dev uuid-dev zlib1g-dev
 
 # A container has no console and cannot load modules; these units would fail and make systemd "degraded".
 # The timers are masked because they would disturb measurements.

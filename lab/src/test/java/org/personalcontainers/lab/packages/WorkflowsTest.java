@@ -35,7 +35,8 @@ class WorkflowsTest {
           .runChecked();
     }
     assertSilent("\"$0/bin/actionlint\" .github/workflows/*.yml");
-    assertSilent("shellcheck packaging/version.sh packaging/release.sh ui/*.sh");
+    assertSilent(
+        "shellcheck packaging/version.sh packaging/release.sh agent/src/heal-fix/heal-fix ui/*.sh");
   }
 
   private static void assertSilent(String script) {
