@@ -147,7 +147,7 @@ create() {
     on 0 "gluster --mode=script volume create docker replica 3 transport tcp \
         ${names[0]}:/gluster/volumes/docker/brick.1 ${names[1]}:/gluster/volumes/docker/brick.1 ${names[2]}:/gluster/volumes/docker/brick.1
         gluster --mode=script volume set docker auth.allow ${addresses[0]},${addresses[1]},${addresses[2]},127.0.0.1 \
-        network.ping-timeout 5 cluster.quorum-type auto cluster.heal-timeout 86400 \
+        network.ping-timeout 5 cluster.quorum-type auto cluster.heal-timeout 60 \
         client.ssl on server.ssl on auth.ssl-allow ${names[0]},${names[1]},${names[2]}"
 }
 

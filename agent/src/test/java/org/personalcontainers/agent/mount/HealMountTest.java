@@ -21,12 +21,10 @@ import org.personalcontainers.gluster.host.GlusterCliAdapter;
 
 /** Tests the temporary mount that the Gluster adapter creates to trigger a heal. */
 class HealMountTest {
-  /** The response to both the query for clients and the query for pending files. */
   private static final String PENDING_HEAL =
       "<cliOutput><opRet>0</opRet><opErrno>0</opErrno><opErrstr/><healInfo><bricks><brick>"
           + "<file gfid=\"9c983173-44f5-4b33-9a43-e4cc2d75a706\">/services/drill</file>"
-          + "<name>pi1:/b</name><status>Connected</status></brick></bricks></healInfo>"
-          + "<volStatus><volumes><volume/></volumes></volStatus></cliOutput>";
+          + "<name>pi1:/b</name><status>Connected</status></brick></bricks></healInfo></cliOutput>";
 
   @TempDir Path root;
   private final String mountPoint = healMountPoint();

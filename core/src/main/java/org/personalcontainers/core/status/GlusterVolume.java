@@ -16,6 +16,8 @@ import org.personalcontainers.core.spec.VolumeName;
  *     counts as stopped
  * @param healTarget the peer whose brick has the outdated copies; absent if it is not known, and at
  *     the start of a heal
+ * @param healFixLoaded whether the self-heal daemon of the reporting peer has loaded the heal fix;
+ *     absent if it is not known, or the peer runs no daemon for this volume
  */
 public record GlusterVolume(
     VolumeName name,
@@ -27,9 +29,13 @@ public record GlusterVolume(
     SortedMap<String, String> options,
     Fact<Integer> pendingHeals,
     Optional<SortedSet<PeerId>> selfHealOffline,
-    Optional<PeerId> healTarget) {
+    Optional<PeerId> healTarget,
+    Optional<Boolean> healFixLoaded) {
   /** The option that pauses healing while a brick is added. */
   public static final String SELF_HEAL_OPTION = "cluster.self-heal-daemon";
+
+  /** The script in the agent's package that builds and selects the heal fix. See ADR 92. */
+  public static final String HEAL_FIX_SCRIPT = "/usr/share/personal-containers/heal-fix/heal-fix";
 
   public GlusterVolume {
     bricks = List.copyOf(bricks);
@@ -40,6 +46,11 @@ public record GlusterVolume(
   /** Returns whether any self-heal daemon has stopped. Only starting the volume restarts it. */
   public boolean hasSelfHealOffline() {
     return selfHealOffline.filter(peers -> !peers.isEmpty()).isPresent();
+  }
+
+  /** Returns true only if the reporting peer's self-heal daemon is known to lack the heal fix. */
+  public boolean lacksHealFix() {
+    return healFixLoaded.equals(Optional.of(false));
   }
 
   public boolean allBricksOnline() {
@@ -70,6 +81,7 @@ public record GlusterVolume(
             new TreeMap<>(),
             Fact.known(0),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .toBuilder();
   }
@@ -87,6 +99,7 @@ public record GlusterVolume(
     private SortedMap<String, String> options = GlusterVolume.this.options;
     private Fact<Integer> pendingHeals = GlusterVolume.this.pendingHeals;
     private Optional<SortedSet<PeerId>> selfHealOffline = GlusterVolume.this.selfHealOffline;
+    private Optional<Boolean> healFixLoaded = GlusterVolume.this.healFixLoaded;
 
     private Builder() {}
 
@@ -125,6 +138,11 @@ public record GlusterVolume(
       return this;
     }
 
+    public Builder healFixLoaded(Optional<Boolean> value) {
+      healFixLoaded = value;
+      return this;
+    }
+
     public GlusterVolume build() {
       return new GlusterVolume(
           name,
@@ -136,7 +154,8 @@ public record GlusterVolume(
           options,
           pendingHeals,
           selfHealOffline,
-          healTarget);
+          healTarget,
+          healFixLoaded);
     }
   }
 }

@@ -181,7 +181,7 @@ abstract class BlockDevicesContract extends PortContract {
     TreeMap<String, String> options = new TreeMap<>(VolumeOptions.BLOCK_STORE);
     options.putAll(VolumeOptions.SHARDING);
     options.put("network.ping-timeout", "5");
-    options.put("cluster.heal-timeout", "86400");
+    options.put("cluster.heal-timeout", "60");
     assertDone(() -> first.gluster().create(STORE, bricks, 0, options));
     assertDone(() -> first.gluster().start(STORE));
     eventually(

@@ -16,8 +16,9 @@ import org.personalcontainers.core.status.PeerId;
  */
 record BrickProcesses(
     Map<String, Map<GlusterVolumeInfo.BrickAddress, ProcessStatus>> byVolume,
-    Map<String, Map<PeerId, ProcessStatus>> selfHealDaemons) {
-  static final BrickProcesses NONE = new BrickProcesses(Map.of(), Map.of());
+    Map<String, Map<PeerId, ProcessStatus>> selfHealDaemons,
+    Map<String, Optional<String>> localSelfHealPids) {
+  static final BrickProcesses NONE = new BrickProcesses(Map.of(), Map.of(), Map.of());
 
   private static final String SELF_HEAL_DAEMON = "Self-heal Daemon";
 
@@ -27,13 +28,15 @@ record BrickProcesses(
   BrickProcesses {
     byVolume = Map.copyOf(byVolume);
     selfHealDaemons = Map.copyOf(selfHealDaemons);
+    localSelfHealPids = Map.copyOf(localSelfHealPids);
   }
 
   static BrickProcesses of(XmlElement output) {
     List<XmlElement> volumes = output.at("volStatus", "volumes").all("volume");
     return new BrickProcesses(
         perVolume(volumes, BrickProcesses::bricksIn),
-        perVolume(volumes, BrickProcesses::selfHealDaemonsIn));
+        perVolume(volumes, BrickProcesses::selfHealDaemonsIn),
+        perVolume(volumes, BrickProcesses::localSelfHealPidIn));
   }
 
   private static <T> Map<String, T> perVolume(
@@ -54,6 +57,15 @@ record BrickProcesses(
     return volume.all("node").stream()
         .filter(BrickProcesses::isSelfHealDaemon)
         .collect(toMap(BrickProcesses::host, BrickProcesses::process, (first, second) -> first));
+  }
+
+  private static Optional<String> localSelfHealPidIn(XmlElement volume) {
+    return volume.all("node").stream()
+        .filter(node -> isSelfHealDaemon(node) && node.requiredText("path").equals("localhost"))
+        .map(BrickProcesses::process)
+        .filter(process -> process.state() == Brick.State.ONLINE)
+        .map(ProcessStatus::pid)
+        .findFirst();
   }
 
   /** Other daemons are in the same list, with a host name instead of the path. */
@@ -97,5 +109,10 @@ record BrickProcesses(
 
   Map<PeerId, ProcessStatus> selfHealDaemons(VolumeName volume) {
     return selfHealDaemons.getOrDefault(volume.value(), Map.of());
+  }
+
+  /** Returns the PID of this node's self-heal daemon, if it runs one for the volume. */
+  Optional<String> localSelfHealPid(VolumeName volume) {
+    return localSelfHealPids.getOrDefault(volume.value(), Optional.empty());
   }
 }

@@ -97,6 +97,7 @@ public final class GlusterCliAdapter implements GlusterDaemon {
             cacheTtl,
             isBackgroundPoll,
             new HandshakeTracker(handshakeTimeout, System::nanoTime),
+            new HealFixProbe(runner, System::nanoTime),
             healCountTimeout);
     this.reachability = new PeerReachabilityCheck(inspector, runner);
     GlusterdRestarter restarter = new GlusterdRestarter(inspector, runner);

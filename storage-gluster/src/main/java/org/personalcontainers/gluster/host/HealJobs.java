@@ -11,7 +11,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -118,31 +117,15 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
   public String awaitHeal(BackgroundJob.AwaitHeal job) throws IOException, InterruptedException {
     String volume = job.volume().value();
     if (job.full()) {
-      awaitSafeToHeal(job.volume());
       gluster("volume", "heal", volume, "full");
       do {
         Thread.sleep(POLL_INTERVAL.multipliedBy(2));
       } while (gluster("volume", "heal", volume, "statistics")
           .contains("Crawl is in progress\nType of crawl: FULL"));
     }
-    awaitSafeToHeal(job.volume());
     gluster("volume", "heal", volume);
     awaitNoPendingFiles(job.volume());
     return "";
-  }
-
-  private void awaitSafeToHeal(VolumeName volume) throws IOException, InterruptedException {
-    HealSafetyCheck check = new HealSafetyCheck(new GlusterCli(runner));
-    for (int attempt = 1; ; attempt++) {
-      Optional<String> blocker = check.blocker(volume);
-      if (blocker.isEmpty()) {
-        return;
-      }
-      if (attempt == MAX_ATTEMPTS) {
-        throw new IOException(blocker.get());
-      }
-      Thread.sleep(POLL_INTERVAL);
-    }
   }
 
   private void awaitNoPendingFiles(VolumeName volume) throws IOException, InterruptedException {

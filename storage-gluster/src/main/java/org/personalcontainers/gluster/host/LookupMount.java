@@ -12,6 +12,9 @@ final class LookupMount {
   /** Otherwise, a change of metadata that succeeds on all bricks does not update the heal index. */
   private static final String UPDATE_INDEX = "optimistic-change-log=off";
 
+  /** Only the self-heal daemon has the heal fix, so a mount must not copy data. */
+  private static final String NO_DATA_HEAL = "data-self-heal=off";
+
   private LookupMount() {}
 
   /**
@@ -29,7 +32,7 @@ final class LookupMount {
                 "--fuse-mountopts=nosuid,nodev"),
             Stream.of(
                     "quorum-type=none",
-                    "data-self-heal=off",
+                    NO_DATA_HEAL,
                     "metadata-self-heal=off",
                     "entry-self-heal=off")
                 .map(option -> "--xlator-option=*-replicate-*." + option),
@@ -49,7 +52,7 @@ final class LookupMount {
   }
 
   static List<String> command(VolumeName volume, String mountPoint) {
-    return command(volume, mountPoint, List.of(UPDATE_INDEX));
+    return command(volume, mountPoint, List.of(NO_DATA_HEAL, UPDATE_INDEX));
   }
 
   /**
@@ -58,7 +61,8 @@ final class LookupMount {
    * chooses for it, even one that is still being filled.
    */
   static List<String> withLocalMetadata(VolumeName volume, String mountPoint) {
-    return command(volume, mountPoint, List.of("metadata-self-heal=on", UPDATE_INDEX));
+    return command(
+        volume, mountPoint, List.of("metadata-self-heal=on", NO_DATA_HEAL, UPDATE_INDEX));
   }
 
   /** Only a client with a special ID can look up the shards of the block store. */

@@ -20,6 +20,7 @@ import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.SplitBrainChoice;
 import org.personalcontainers.core.process.CommandRunner;
+import org.personalcontainers.core.status.GlusterVolume;
 
 /**
  * The programs of the jobs that resolve files in split-brain.
@@ -124,7 +125,10 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
     }
   }
 
-  /** Gluster changes only files that are still in split-brain, so the job can run again. */
+  /**
+   * Gluster changes only files that are still in split-brain, so the job can run again. The command
+   * copies the data itself, so it needs the heal fix too.
+   */
   public String overwrite(BackgroundJob.OverwriteVersions job) throws IOException {
     long done = 0;
     for (SplitBrainChoice file : job.files()) {
@@ -138,6 +142,8 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
               + source.path();
       List<String> command =
           List.of(
+              GlusterVolume.HEAL_FIX_SCRIPT,
+              "run",
               "gluster",
               "--mode=script",
               "volume",

@@ -57,6 +57,7 @@ final class VolumeInspector {
   private final Map<VolumeName, CachedHealCount> cachedHealCounts = new ConcurrentHashMap<>();
   private final Map<VolumeName, AsyncHealCount> counts = new ConcurrentHashMap<>();
   private final HealCounter healCounter;
+  private final HealFixProbe healFix;
   private volatile long countsResumeAt = System.nanoTime();
 
   /**
@@ -70,12 +71,14 @@ final class VolumeInspector {
       Duration cacheTtl,
       BooleanSupplier isBackgroundPoll,
       HandshakeTracker handshakes,
+      HealFixProbe healFix,
       Duration healCountTimeout) {
     this.gluster = gluster;
     this.lock = lock;
     this.cacheTtl = cacheTtl;
     this.isBackgroundPoll = isBackgroundPoll;
     this.handshakes = handshakes;
+    this.healFix = healFix;
     this.healCountTimeout = healCountTimeout;
     this.healCounter = new HealCounter(gluster, System::nanoTime);
   }
@@ -227,7 +230,8 @@ final class VolumeInspector {
         pendingHeals,
         Optional.of(
             selfHealDaemons.findStopped(info.name(), processes.selfHealDaemons(info.name()))),
-        healCounter.target(info.name(), bricks).map(Brick::host));
+        healCounter.target(info.name(), bricks).map(Brick::host),
+        processes.localSelfHealPid(info.name()).flatMap(healFix::isLoadedBy));
   }
 
   private static Brick.State state(

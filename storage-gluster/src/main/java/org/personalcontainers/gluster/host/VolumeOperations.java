@@ -264,8 +264,7 @@ final class VolumeOperations {
   }
 
   DaemonResult heal(VolumeName volume) {
-    return new HealSafetyCheck(gluster)
-        .startIfSafe(volume, () -> gluster.runPlain(TIMEOUT, "volume", "heal", volume.value()));
+    return gluster.runPlain(TIMEOUT, "volume", "heal", volume.value());
   }
 
   /**

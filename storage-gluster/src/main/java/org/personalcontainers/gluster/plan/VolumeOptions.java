@@ -30,7 +30,8 @@ public final class VolumeOptions {
 
   /**
    * With an eager lock, a busy client acknowledges syncs before it records that a brick has missed
-   * them. If that client fails, the next one can read the outdated copy. See ADR 71.
+   * them. If that client fails, the next one can read the outdated copy, and a heal can choose it
+   * as the source. See ADR 71.
    */
   private static final String EAGER_LOCK = "cluster.eager-lock";
 
@@ -99,8 +100,8 @@ public final class VolumeOptions {
     TreeMap<String, String> options = new TreeMap<>();
     if (volume.equals(BlockVolumeName.STORE)) {
       options.putAll(SHARDING);
-      options.put(EAGER_LOCK, "off");
     }
+    options.put(EAGER_LOCK, "off");
     if (input.areMembersKnown()) {
       options.put(AUTH_ALLOW, addresses(input));
     }
@@ -108,8 +109,6 @@ public final class VolumeOptions {
     options.put("network.ping-timeout", "5");
     // Writing to a single remaining brick would cause split-brain.
     options.put("cluster.quorum-type", "auto");
-    // A periodic heal can undo writes if it starts just as a link fails. See ADR 91.
-    options.put("cluster.heal-timeout", "86400");
     if (input.ledger().usesStorageTls() && !input.ledger().isSwitchingStorageTls()) {
       options.putAll(tls(input, true));
     }
@@ -143,7 +142,7 @@ public final class VolumeOptions {
   static SortedMap<String, String> forNewVolume(PlanningInput input, VolumeName volume) {
     TreeMap<String, String> options = new TreeMap<>(of(input, volume));
     options.putAll(volume.equals(BlockVolumeName.STORE) ? BLOCK_STORE : CACHES);
-    options.put(EAGER_LOCK, "off");
+    options.putAll(HealOptions.FOR_NEW_VOLUME);
     // At INFO, each heal query adds a dozen lines to every brick's log, which wears out SD cards.
     options.put("diagnostics.brick-log-level", "WARNING");
     options.put(AUTH_ALLOW, addresses(input));

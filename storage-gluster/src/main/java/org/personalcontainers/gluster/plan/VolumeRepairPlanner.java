@@ -1,6 +1,5 @@
 package org.personalcontainers.gluster.plan;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -227,13 +226,10 @@ record VolumeRepairPlanner(
   }
 
   private SortedMap<String, String> missingOptions(GlusterVolume actual) {
-    TreeMap<String, String> missing = new TreeMap<>();
-    for (Map.Entry<String, String> option :
-        VolumeOptions.of(context.input(), context.spec().name()).entrySet()) {
-      if (!option.getValue().equals(actual.options().get(option.getKey()))) {
-        missing.put(option.getKey(), option.getValue());
-      }
-    }
+    TreeMap<String, String> missing =
+        new TreeMap<>(VolumeOptions.of(context.input(), context.spec().name()));
+    missing.putAll(HealOptions.of(context.pool(), created, actual));
+    missing.entrySet().removeAll(actual.options().entrySet());
     return missing;
   }
 

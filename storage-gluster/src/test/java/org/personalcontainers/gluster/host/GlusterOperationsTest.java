@@ -78,7 +78,6 @@ class GlusterOperationsTest {
   @Test
   void reportsSuccess() {
     runner.respondWithSample("--mode=script", "done.xml");
-    runner.respond(" clients", GlusterSamples.NO_CLIENTS);
     for (Supplier<DaemonResult> command : commands()) {
       assertEquals(new DaemonResult.Done(), command.get());
     }
@@ -238,7 +237,6 @@ class GlusterOperationsTest {
                 + " unsuccessful:\n",
             "Glusterd Syncop Mgmt brick op 'Heal' failed. Please check glustershd log file for"
                 + " details.\n"));
-    runner.respond(" clients", GlusterSamples.NO_CLIENTS);
     assertInstanceOf(DaemonResult.Busy.class, gluster.heal(DATA));
   }
 

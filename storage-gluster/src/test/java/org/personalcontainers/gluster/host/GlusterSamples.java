@@ -33,9 +33,6 @@ final class GlusterSamples {
           "volume-status-alone.xml",
           "volume-status-third-off.xml");
 
-  static final String NO_CLIENTS =
-      "<cliOutput><opRet>0</opRet><volStatus><volumes><volume/></volumes></volStatus></cliOutput>";
-
   static final String DAEMON_DOWN =
       "Connection failed. Please check if gluster daemon is operational.\n";
 

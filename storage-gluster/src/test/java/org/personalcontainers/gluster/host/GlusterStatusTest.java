@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
@@ -222,5 +223,22 @@ class GlusterStatusTest extends HealthyPoolFixture {
     healthy();
     gluster.volumes();
     assertEquals(0, runner.executedMatching("pool list").size());
+  }
+
+  @Test
+  void reportsWhichTranslatorTheLocalSelfHealDaemonHasLoaded() {
+    String fixed = "/xlator/cluster/replicate-heal-fix-\n";
+    String stock = "/xlator/cluster/afr.so\n";
+    healthy();
+
+    assertEquals(Optional.of(true), healFixWith(new CommandRunner.Exited(0, fixed + fixed, "")));
+    assertEquals(Optional.of(false), healFixWith(new CommandRunner.Exited(0, stock, "")));
+    assertEquals(Optional.of(false), healFixWith(new CommandRunner.Exited(0, fixed + stock, "")));
+    assertEquals(Optional.empty(), healFixWith(new CommandRunner.Exited(1, "", "")));
+  }
+
+  private Optional<Boolean> healFixWith(CommandRunner.Result maps) {
+    runner.respond("/maps", maps);
+    return volume(adapter(runner, Duration.ZERO, () -> false, LONG_TIMEOUT)).healFixLoaded();
   }
 }

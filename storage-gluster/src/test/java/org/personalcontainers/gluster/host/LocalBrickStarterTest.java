@@ -74,6 +74,7 @@ class LocalBrickStarterTest extends HealthyPoolFixture {
             Duration.ZERO,
             () -> false,
             new HandshakeTracker(Duration.ofMinutes(1), () -> now),
+            new HealFixProbe(runner, System::nanoTime),
             LONG_TIMEOUT);
     return new LocalBrickStarter(
         inspector, new GlusterdRestarter(inspector, runner), Duration.ZERO, () -> now);

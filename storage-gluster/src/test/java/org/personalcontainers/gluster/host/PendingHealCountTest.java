@@ -145,7 +145,6 @@ class PendingHealCountTest extends HealthyPoolFixture {
   void skipsFileLookupWhenBacklogIsTooLarge() {
     healthy().respond("info summary", new CommandRunner.Aborted("timed out"));
     assertInstanceOf(Fact.Unknown.class, volume().pendingHeals());
-    runner.respond(" clients", GlusterSamples.NO_CLIENTS);
     assertEquals(new DaemonResult.Done(), gluster.heal(DOCKERDIR));
     assertEquals(List.of(), runner.executedMatching("volume heal dockerdir info --nolog"));
   }

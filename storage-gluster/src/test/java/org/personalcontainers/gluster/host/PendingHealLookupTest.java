@@ -29,7 +29,6 @@ class PendingHealLookupTest {
   void scriptSuccessfulHeal() {
     runner
         .respond("volume heal data", "Launching heal operation has been successful")
-        .respond(" clients", GlusterSamples.NO_CLIENTS)
         .respond("mkdir", "")
         .respond("touch", "")
         .respond("umount", "")

@@ -120,7 +120,14 @@ final class SimulatedGluster implements GlusterDaemon {
         definition.options(),
         world.volumeData().pendingHeals(machine, name, definition),
         Optional.of(stoppedSelfHealDaemons(definition)),
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(true).filter(_ -> runsSelfHealDaemon(definition)));
+  }
+
+  private boolean runsSelfHealDaemon(Definition definition) {
+    return definition.state() == GlusterVolume.State.STARTED
+        && definition.bricks().size() > 1
+        && !machine.glusterd().isSelfHealDaemonDown();
   }
 
   /** A volume with one brick has no self-heal daemons. */

@@ -41,9 +41,15 @@ import org.personalcontainers.transport.agent.AgentEndpoints;
 public record MaintenanceService(ApiContext context, NodeName self, FindingSource health) {
   /**
    * An unfinished upgrade causes these, and another upgrade resolves them. A drain can fail a job.
+   * The heal fix can need a newer GlusterFS, if the mirror no longer has the installed one's
+   * source.
    */
   private static final List<FindingCode> IGNORED =
-      List.of(FindingCode.MIXED_VERSIONS, FindingCode.OPERATION_FAILED, FindingCode.JOB_FAILED);
+      List.of(
+          FindingCode.MIXED_VERSIONS,
+          FindingCode.OPERATION_FAILED,
+          FindingCode.JOB_FAILED,
+          FindingCode.HEAL_FIX_MISSING);
 
   /** Maintenance can make none of these worse. */
   private static final List<FindingCode> HARMLESS =

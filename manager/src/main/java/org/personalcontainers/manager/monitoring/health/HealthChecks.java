@@ -39,6 +39,7 @@ final class HealthChecks {
           new VolumeDataHealthCheck(),
           new VolumeHealthCheck(),
           new VolumeAdviceHealthCheck(),
+          new HealFixHealthCheck(),
           new BlockVolumeHealthCheck(),
           new ShareHealthCheck(),
 

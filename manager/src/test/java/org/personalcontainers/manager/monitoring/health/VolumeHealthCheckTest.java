@@ -106,6 +106,15 @@ class VolumeHealthCheckTest {
   }
 
   @Test
+  void reportsSelfHealDaemonWithoutTheHealFix() {
+    HealthInputs inputs = HealthInputs.of("heal-fix-missing");
+
+    assertEquals(List.of("HEAL_FIX_MISSING node/pi2"), inputs.summary());
+    Finding finding = inputs.findings().getFirst();
+    assertWording(finding.message() + " " + finding.remedy());
+  }
+
+  @Test
   void slowMountIsAvailable() {
     assertTrue(
         HealthInputs.of("mount-slow").findings().stream()

@@ -1,0 +1,27 @@
+package org.personalcontainers.manager.monitoring.health;
+
+import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.health.FindingCode;
+import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.status.NodeStatus;
+
+/** Reports a self-heal daemon that runs GlusterFS's stock translator. See ADR 92. */
+final class HealFixHealthCheck implements HealthCheck {
+  @Override
+  public void check(HealthInput input, FindingCollector findings) {
+    for (NodeName node : input.cluster().spec().nodes().keySet()) {
+      if (input.cluster().known(node, NodeStatus::volumes).stream()
+          .flatMap(volumes -> volumes.values().stream())
+          .anyMatch(GlusterVolume::lacksHealFix)) {
+        findings.warning(
+            FindingCode.HEAL_FIX_MISSING,
+            EventSubject.node(node),
+            ("GlusterFS on %s heals files without the heal fix. If a connection fails during a"
+                    + " heal, recent writes can be lost.")
+                .formatted(node),
+            "Run on %s: sudo %s install".formatted(node, GlusterVolume.HEAL_FIX_SCRIPT));
+      }
+    }
+  }
+}
