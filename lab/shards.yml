@@ -138,6 +138,10 @@ block-volumes:
   - BlockVolumesOnNodesTest
   - FailoverWithoutRegistryTest
 
+healing:
+  - HealFixOnNodesTest
+  - drill heal-race
+
 block-devices:
   - RealBlockDevicesContractTest
   - VolumeMoveOnNodesTest

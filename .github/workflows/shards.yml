@@ -34,6 +34,7 @@ jobs:
           - lab
           - vm
           - block-volumes
+          - healing
           - block-devices
           - block-volumes-vm
           - shares-vm

@@ -58,6 +58,17 @@ find "${1%/*}/.shard" -name "$id.*" 2> /dev/null | sort -V
     }
   }
 
+  /** Creates the block store, which otherwise appears with the first block volume. */
+  public void createStore() {
+    anyNode()
+        .outputWithin(
+            TIMEOUT,
+            "sh",
+            "-c",
+            "pcctl cluster show --output yaml | sed -e '/^  block_volumes:/d'"
+                + " -e 's/^storage:.*/storage:\\n  block_volumes: true/' | pcctl cluster apply --yes --file -");
+  }
+
   /** Returns the running nodes that have the volume mounted. A fenced node can be among them. */
   public List<RealNode> mountedOn(BlockVolumeName volume) {
     return LabStack.runningNodes(lab).stream()

@@ -1,5 +1,7 @@
 package org.personalcontainers.lab.drill;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -9,9 +11,12 @@ import org.personalcontainers.core.api.control.ApprovalList;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;
+import org.personalcontainers.lab.cluster.InstalledHealFix;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
 import org.personalcontainers.lab.real.BuiltPackages;
+import org.personalcontainers.lab.real.Checkout;
 import org.personalcontainers.lab.real.CommandResult;
+import org.personalcontainers.lab.real.DebianMirrorProxy;
 import org.personalcontainers.lab.real.RealNode;
 
 /** Adopts a hand-built cluster while its services run and its volume is written to. */
@@ -73,6 +78,10 @@ final class AdoptDrill implements Drill {
           "the new stack's file",
           () -> pi3.run("test", "-s", "/opt/docker/services/new/file").ok());
       approveAll(context, pi1);
+      context.await(
+          TIMEOUT,
+          "the self-heal daemons to load the heal fix",
+          () -> context.nodes().stream().allMatch(node -> new InstalledHealFix(node).isLoaded()));
       context.nodes().forEach(node -> awaitClusterSettings(context, node));
       reboot(context, pi3);
       writer.awaitWrites();
@@ -95,7 +104,15 @@ final class AdoptDrill implements Drill {
   private static void install(DrillContext context) {
     RealNode pi3 = context.node("pi3");
     BuiltPackages.fromCheckout().copyTo(pi3, "/root/packages");
-    pi3.outputWithin(TIMEOUT, "sh", "-c", "dpkg -i /root/packages/personal-containers-agent*.deb");
+    try (DebianMirrorProxy mirror =
+        DebianMirrorProxy.startFor(pi3, Checkout.file("lab/target/debian"))) {
+      mirror.configureApt(pi3);
+      pi3.outputWithin(
+          TIMEOUT, "sh", "-c", "dpkg -i /root/packages/personal-containers-agent*.deb");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    context.check(!new InstalledHealFix(pi3).isLoaded(), "the package has restarted glusterd");
     LabBootstrapper bootstrapper = new LabBootstrapper(context.lab());
     bootstrapper.writeJoinFiles();
     context.nodes().forEach(node -> node.output("systemctl", "start", "personal-containers-agent"));

@@ -66,6 +66,7 @@ public final class DrillCommand implements Callable<Integer> {
           new GrowDrill(false),
           new GrowDrill(true),
           new DeleteVolumeDrill(),
+          new HealRaceDrill(),
           new HealthyLoadDrill(),
           new KilledBootstrapDrill(),
           new MoveBrickDrill(),

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.lab.cluster.InstalledHealFix;
 import org.personalcontainers.lab.real.BareMachine;
 import org.personalcontainers.lab.real.BuiltPackages;
 import org.personalcontainers.lab.real.DebianMirrorProxy;
@@ -91,6 +92,7 @@ class PlaybookTest {
     // Docker reads its settings at start, when it also writes its PID file.
     node.output("test", "/etc/docker/daemon.json", "-ot", "/run/docker.pid");
     node.output("gluster", "--version");
+    assertTrue(new InstalledHealFix(node).isBuilt());
     assertEquals(
         "600 root", node.output("stat", "-c", "%a %U", "/etc/personal-containers/join.yml"));
     assertEquals(

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.lab.cluster.InstalledHealFix;
 import org.personalcontainers.lab.real.BuiltPackages;
 import org.personalcontainers.lab.real.Checkout;
 import org.personalcontainers.lab.real.CommandResult;
@@ -83,6 +84,7 @@ class CloudInitOnNodeTest {
     }
 
     anna.output("test", "-e", "/root/before-installation");
+    assertTrue(new InstalledHealFix(anna).isBuilt());
     String key = anna.shell("sed -n 's/^key: //p' /etc/personal-containers/join.yml");
     assertFalse(anna.output("journalctl", "-o", "cat").contains(key));
     assertEquals("", anna.run("grep", "-rlF", key, "/var/log", "/root").out());

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.lab.cluster.InstalledHealFix;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BareMachine;
 import org.personalcontainers.lab.real.CommandResult;
@@ -126,6 +127,7 @@ class NodeInstallOnNodesTest {
     anna.shell("echo hello > /opt/docker/file");
     three.forEach(node -> assertEquals("hello", node.output("cat", "/opt/docker/file")));
     assertEquals("3", anna.shell("docker node ls -q | wc -l"));
+    three.forEach(node -> assertTrue(new InstalledHealFix(node).isLoaded()));
     assertChangesNothing(three);
   }
 

@@ -1,0 +1,23 @@
+package org.personalcontainers.lab.cluster;
+
+import org.personalcontainers.lab.real.RealNode;
+
+/** Inspects the heal fix of a node, without the agent. */
+public record InstalledHealFix(RealNode node) {
+  private static final String TRANSLATORS =
+      "grep -o 'xlator/cluster/[a-z-]*' /proc/$(pgrep -f '^/usr.*name glustershd')/maps | uniq";
+
+  /** Returns whether a translator was built, and glusterd will select it. */
+  public boolean isBuilt() {
+    return node.run(
+            "sh",
+            "-c",
+            "cd /usr/lib/*/glusterfs/*/filter && ls *-heal-fix ../xlator/cluster/*-heal-fix-*.so")
+        .ok();
+  }
+
+  /** Returns whether the running self-heal daemon has only the fixed translator. */
+  public boolean isLoaded() {
+    return node.run("sh", "-c", TRANSLATORS).text().matches(".*/replicate-heal-fix-[a-f]*");
+  }
+}
