@@ -16,9 +16,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.plan.DeferredChange;
+import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
@@ -129,8 +132,7 @@ final class BrickChangeSimulationTest {
         step -> {
           switch (step) {
             case HostStep.StartJob(var node, _, BackgroundJob.AwaitMounts _) -> checked.add(node);
-            case StorageStep.SetVolumeOptions set
-                when set.options().containsKey(GlusterVolume.SELF_HEAL_OPTION) ->
+            case StorageStep.SetVolumeOptions set when resumesHealing(set) ->
                 checkedAtHeal.add(checked.size());
             default -> {}
           }
@@ -157,6 +159,64 @@ final class BrickChangeSimulationTest {
         });
 
     assertEquals(Set.of(4), Set.copyOf(heldAtAddition));
+  }
+
+  /** The agent stops at different times, before and after the brick is added. */
+  @ParameterizedTest
+  @ValueSource(longs = {6_000, 9_000, 12_000, 15_000, 18_000})
+  void waitsForStoppedAgentOfRunningNodeWithoutBrick(long delay) {
+    NodeName client = SpecGenerator.name(4);
+    Change change = Change.ONLY_BRICK_TO_OTHER_NODE;
+    List<Plan> plans = new ArrayList<>();
+
+    Simulation.Result result =
+        runPlans(
+            1,
+            change.before,
+            List.of(
+                edit(0, change.after), at(delay, new ScenarioEvent.AgentStalled(client, 90_000))),
+            plans::add);
+
+    assertEquals(new Outcome.Converged(), result.outcome());
+    assertTrue(
+        plans.stream()
+            .flatMap(plan -> plan.steps().stream())
+            .takeWhile(step -> !resumesHealing(step))
+            .anyMatch(
+                step ->
+                    step instanceof HostStep.StartJob(var node, _, BackgroundJob.AwaitMounts _)
+                        && node.equals(client)),
+        "healing resumed before the mounts were checked");
+    assertTrue(
+        plans.stream()
+            .flatMap(plan -> plan.waiting().stream())
+            .anyMatch(
+                wait ->
+                    wait.subject().volume().isPresent()
+                        && wait.node().equals(Optional.of(client))
+                        && wait.reason() instanceof DeferredChange.Reason.Prerequisite),
+        "no reason names the node");
+  }
+
+  @Test
+  void changesBricksDespiteDeadNodeWithoutBrick() {
+    Change change = Change.ONLY_BRICK_TO_OTHER_NODE;
+    List<Step> steps = new ArrayList<>();
+
+    run(
+        1,
+        change.before,
+        List.of(
+            at(0, new ScenarioEvent.PermanentFailure(SpecGenerator.name(4))),
+            edit(10_000, change.after)),
+        steps::add);
+
+    assertTrue(steps.stream().anyMatch(StorageStep.RemoveBricks.class::isInstance));
+  }
+
+  private static boolean resumesHealing(Step step) {
+    return step instanceof StorageStep.SetVolumeOptions set
+        && set.options().containsKey(GlusterVolume.SELF_HEAL_OPTION);
   }
 
   @Test
@@ -215,6 +275,11 @@ final class BrickChangeSimulationTest {
 
   private static Simulation.Result run(
       long seed, VolumeSpec volume, List<ScheduledEvent> events, Consumer<Step> planned) {
+    return runPlans(seed, volume, events, plan -> plan.steps().forEach(planned));
+  }
+
+  private static Simulation.Result runPlans(
+      long seed, VolumeSpec volume, List<ScheduledEvent> events, Consumer<Plan> planned) {
     TreeMap<NodeName, NodeSpec> nodes = new TreeMap<>();
     IntStream.rangeClosed(1, 4).mapToObj(SpecGenerator::plain).forEach(n -> nodes.put(n.name(), n));
     ClusterSpec spec =
@@ -230,7 +295,7 @@ final class BrickChangeSimulationTest {
             scenario,
             input -> {
               var plan = new Planner().plan(input);
-              plan.steps().forEach(planned);
+              planned.accept(plan);
               return plan;
             },
             RunHistory.Tracing.ON);

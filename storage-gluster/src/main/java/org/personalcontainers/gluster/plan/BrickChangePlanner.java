@@ -9,6 +9,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
@@ -106,6 +107,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     BackgroundJob job = new BackgroundJob.AwaitMounts(volume(), added.path());
     String phase = "connecting the mounts to the new brick";
     List<OperationSteps.NodeJob> jobs = onRunningNodes(switchJob(added), job);
+    reportUnreachable(jobs);
     if (steps.awaitJobs(phase, jobs).isPresent()) {
       steps.progress(phase, jobs.size(), jobs.size());
       context()
@@ -124,11 +126,30 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   /** A mount that switches while add-brick still runs can lose its open files. */
   private boolean holdMounts(BrickLocation added) {
     String name = "hold-" + volume() + "-" + added.number();
-    return steps
-        .awaitJobs(
-            "preparing the mounts for the new brick",
-            onRunningNodes(name, new BackgroundJob.HoldMounts(volume())))
-        .isPresent();
+    List<OperationSteps.NodeJob> jobs =
+        onRunningNodes(name, new BackgroundJob.HoldMounts(volume()));
+    // A hold expires, so none starts while an agent is unreachable.
+    return !reportUnreachable(jobs)
+        && steps.awaitJobs("preparing the mounts for the new brick", jobs).isPresent();
+  }
+
+  /** Reports the nodes whose agents cannot run their job, and returns whether there is one. */
+  private boolean reportUnreachable(List<OperationSteps.NodeJob> jobs) {
+    List<NodeName> nodes =
+        jobs.stream()
+            .map(OperationSteps.NodeJob::node)
+            .filter(node -> context().input().status(node).isEmpty())
+            .toList();
+    for (NodeName node : nodes) {
+      steps
+          .builder()
+          .waitFor(
+              OperationSteps.subject(steps.operation()),
+              node,
+              "the agent on %s, whose mounts may still write; start the agent, or power the node off so that the swarm reports it as down"
+                  .formatted(node));
+    }
+    return !nodes.isEmpty();
   }
 
   private List<OperationSteps.NodeJob> onRunningNodes(String name, BackgroundJob job) {
@@ -138,9 +159,10 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
         .toList();
   }
 
-  /** The mounts of a node keep working while its agent is down. */
+  /** Mounts keep working without the agent, so a node is off only if the swarm has lost it too. */
   private boolean isRunning(NodeName node) {
     return context().input().status(node).isPresent()
+        || !new BlockPlacement(context().input()).isLost(node)
         || bricks.created().bricks().stream()
             .anyMatch(
                 brick -> brick.node().equals(node) && bricks.isOnline(bricks.actual(), brick));
