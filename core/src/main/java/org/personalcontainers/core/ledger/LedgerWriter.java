@@ -372,20 +372,19 @@ public final class LedgerWriter {
           : Optional.empty();
     }
 
-    /** A brick must be verified if it is on another node, or replaces a brick that had to be. */
+    /** The new brick starts empty, so it must be verified like one that was added. */
     static VolumeRecord.Created replace(
         VolumeRecord.Created created, VolumeRecord.BrickReplacement replacement) {
       BrickLocation old = replacement.oldBrick();
       BrickLocation added = replacement.newBrick();
       BrickChanges changes = created.brickChanges();
-      boolean verify = !old.node().equals(added.node()) || changes.unverified().contains(old);
       return update(
           created,
           created.bricks().stream().map(brick -> brick.equals(old) ? added : brick).toList(),
           Optional.empty(),
           new BrickChanges(
               changes.adding(),
-              with(changes.unverified(), verify ? List.of(added) : List.of()),
+              with(changes.unverified(), List.of(added)),
               changes.superseded(),
               changes.emptied()));
     }

@@ -240,10 +240,7 @@ public sealed interface BackgroundJob {
     }
   }
 
-  /**
-   * Waits until all mounts of the volume on the node write to a new brick too. The result is the
-   * node's boot ID.
-   */
+  /** Waits until all mounts of the volume on the node write to a new brick too. */
   record AwaitMounts(VolumeName volume, HostPath brick) implements BackgroundJob {
     @Override
     public String description() {

@@ -107,12 +107,17 @@ final class StorageFaults {
     public void repair(DrillContext context, Optional<Finding> finding) {
       String brick = bricks(context).getLast();
       RealNode node = node(context, brick);
+      long before = StorageTlsDrill.lastSucceeded(node);
 
       context.await(TIMEOUT, "an approval for the replacement", () -> approve(node));
       context.await(
           TIMEOUT,
           "the new brick to be refilled",
           () -> node.run("grep", "kept", path(bricks(context).getLast()) + FILE).exitCode() == 0);
+      context.await(
+          TIMEOUT,
+          "the new brick to be verified",
+          () -> StorageTlsDrill.lastSucceeded(node) > before);
       node.shell("rm -r " + path(brick) + " /opt/docker/health-drill");
       context.check(
           finding.stream().allMatch(found -> found.remedy().contains("pcctl cluster approvals")),

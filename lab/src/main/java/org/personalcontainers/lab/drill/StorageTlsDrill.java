@@ -108,7 +108,8 @@ final class StorageTlsDrill implements Drill {
         "the volume has the wrong setting");
   }
 
-  private static long lastSucceeded(RealNode node) {
+  /** Returns the number of the newest operation that has succeeded, or 0. */
+  static long lastSucceeded(RealNode node) {
     String json = node.output("pcctl", "operation", "ls", "--output", "json");
     return JsonCodec.of(OperationList.class)
         .read(json.getBytes(StandardCharsets.UTF_8))

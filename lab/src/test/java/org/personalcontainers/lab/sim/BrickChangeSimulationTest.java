@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
@@ -35,6 +37,7 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
@@ -141,6 +144,35 @@ final class BrickChangeSimulationTest {
     assertEquals(Set.of(4), Set.copyOf(checkedAtHeal));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"GROW", "OTHER_DISK"})
+  void looksUpFilesForEachNewBrickAfterHealingHasResumed(Change change) {
+    List<String> order = new ArrayList<>();
+
+    run(
+        1,
+        change.before,
+        List.of(edit(0, change.after)),
+        step -> {
+          switch (step) {
+            case StorageStep.AddBricks _ -> order.add("pause");
+            case HostStep.StartJob(_, _, BackgroundJob.LookUpFiles _) -> order.add("look up");
+            case StorageStep.SetVolumeOptions set when resumesHealing(set) -> order.add("resume");
+            default -> {}
+          }
+        });
+
+    List<String> cycle = List.of("pause", "resume", "look up");
+    assertEquals(
+        Collections.nCopies(change == Change.GROW ? 2 : 3, cycle).stream()
+            .flatMap(List::stream)
+            .toList(),
+        IntStream.range(0, order.size())
+            .filter(i -> i == 0 || !order.get(i).equals(order.get(i - 1)))
+            .mapToObj(order::get)
+            .toList());
+  }
+
   @Test
   void addsBrickOnlyAfterAllNodesHoldTheirMounts() {
     Set<NodeName> held = new HashSet<>();
@@ -237,6 +269,39 @@ final class BrickChangeSimulationTest {
     assertFalse(result.outcome() instanceof Outcome.Failed, result.outcome().describe());
     assertEquals(1, result.interventions().approvals());
     assertTrue(result.history().stream().anyMatch(line -> line.contains("BricksVerified")));
+  }
+
+  @Test
+  void looksUpFilesForBrickThatReplacesOneOnDeadNode() {
+    assertLooksUpFilesBeforeVerifying(
+        List.of(
+            at(0, new ScenarioEvent.PermanentFailure(SpecGenerator.name(3))),
+            edit(60_000, on(1, 2, 4))));
+  }
+
+  @Test
+  void looksUpFilesForBrickOnReplacedDisk() {
+    assertLooksUpFilesBeforeVerifying(
+        List.of(at(0, new ScenarioEvent.BricksWiped(SpecGenerator.name(3), 10_000))));
+  }
+
+  private static void assertLooksUpFilesBeforeVerifying(List<ScheduledEvent> events) {
+    List<String> order = new ArrayList<>();
+
+    run(
+        1,
+        on(1, 2, 3),
+        events,
+        step -> {
+          switch (step) {
+            case StorageStep.ReplaceBrick _ -> order.add("replace");
+            case HostStep.StartJob(_, _, BackgroundJob.LookUpFiles _) -> order.add("look up");
+            case WriteLedger(LedgerEntry.BricksVerified _) -> order.add("verify");
+            default -> {}
+          }
+        });
+
+    assertEquals(List.of("replace", "look up", "verify"), order.stream().distinct().toList());
   }
 
   @Test

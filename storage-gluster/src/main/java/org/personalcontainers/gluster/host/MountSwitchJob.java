@@ -1,8 +1,6 @@
 package org.personalcontainers.gluster.host;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.operation.BackgroundJob;
@@ -31,7 +29,7 @@ public record MountSwitchJob(CommandRunner runner, BackgroundJob.AwaitMounts job
       }
       Thread.sleep(POLL_INTERVAL);
     }
-    return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    return "";
   }
 
   /** Returns the mount points whose writes would not reach the new brick. */

@@ -106,7 +106,8 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   private void resumeHealing(BrickLocation added) {
     BackgroundJob job = new BackgroundJob.AwaitMounts(volume(), added.path());
     String phase = "connecting the mounts to the new brick";
-    List<OperationSteps.NodeJob> jobs = onRunningNodes(switchJob(added), job);
+    String name = "switch-" + volume() + "-" + added.number();
+    List<OperationSteps.NodeJob> jobs = onRunningNodes(name, job);
     reportUnreachable(jobs);
     if (steps.awaitJobs(phase, jobs).isPresent()) {
       steps.progress(phase, jobs.size(), jobs.size());
@@ -117,10 +118,6 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
           .map(bricks::resumeHealing)
           .ifPresent(steps::add);
     }
-  }
-
-  private String switchJob(BrickLocation added) {
-    return "switch-" + volume() + "-" + added.number();
   }
 
   /** A mount that switches while add-brick still runs can lose its open files. */
@@ -339,10 +336,8 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
 
   private void verify() {
     List<BrickLocation> added = bricks.changes().unverified();
-    var interrupted =
-        new InterruptedCopyCheck(steps, volume(), source(), added, switchJob(added.getLast()));
     boolean healthy = isHealthy();
-    if (healthy && !interrupted.isDone()) {
+    if (healthy && !new InterruptedCopyCheck(steps, volume(), source(), added).isDone()) {
       return;
     }
     if (!healthy || !bricks.allConfirm(BrickChangePlanner::isHealed)) {

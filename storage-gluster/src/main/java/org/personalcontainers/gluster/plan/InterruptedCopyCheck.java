@@ -1,58 +1,49 @@
 package org.personalcontainers.gluster.plan;
 
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
-import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 
 /**
- * Looks up all files of the source brick if a node has rebooted during the copy to a new brick. A
- * power cut can lose a copied file, or the mark that the copy is incomplete. Gluster alone cannot
- * restore a file that is older than the source brick, because it has not recorded that file's path.
+ * Looks up all files of the source brick while new bricks are filled, and again after each reboot
+ * of their nodes. A power cut can lose a copied file, or the mark that the copy is incomplete.
+ * Gluster alone cannot restore a file that is older than the source brick, because it has not
+ * recorded that file's path.
  *
- * @param startJob the job whose result is the boot ID of its node from before the copy
+ * <p>The first lookup needs no reboot, because a power cut can precede the operation. Healing must
+ * not be paused, because a lookup creates files on the new bricks.
  */
 record InterruptedCopyCheck(
-    OperationSteps steps,
-    VolumeName volume,
-    BrickLocation source,
-    List<BrickLocation> added,
-    String startJob) {
+    OperationSteps steps, VolumeName volume, BrickLocation source, List<BrickLocation> added) {
   InterruptedCopyCheck {
     added = List.copyOf(added);
   }
 
-  /** Returns true if no check is due. Otherwise, starts one and reports its progress. */
+  /** Returns true if the lookup is done. Otherwise, starts it and reports its progress. */
   boolean isDone() {
-    List<NodeName> nodes =
-        Stream.concat(Stream.of(source), added.stream()).map(BrickLocation::node).toList();
-    if (nodes.stream().noneMatch(this::hasRebooted)) {
-      return true;
+    String phase = "checking the files for " + BrickLocation.describe(added);
+    List<String> boots = new ArrayList<>();
+    for (BrickLocation brick : Stream.concat(Stream.of(source), added.stream()).toList()) {
+      Optional<String> bootId =
+          steps.input().known(brick.node(), NodeStatus::machine).flatMap(MachineStatus::bootId);
+      if (bootId.isEmpty()) {
+        steps.progress(phase, 0, 0);
+        steps.waitFor(new Reason.Unknown(brick.node() + " has not reported its boot ID"));
+        return false;
+      }
+      boots.add(brick.number() + ":" + bootId.get());
     }
-    List<String> boots = nodes.stream().flatMap(node -> bootId(node).stream()).toList();
-    String name = startJob + "-lookup-" + HexFormat.of().toHexDigits(boots.hashCode());
+    String name = "lookup-" + volume + "-" + HexFormat.of().toHexDigits(boots.hashCode());
     BackgroundJob job = new BackgroundJob.LookUpFiles(volume, source.path());
-    return steps
-        .awaitJob("checking the files after a reboot", source.node(), name, job)
-        .isPresent();
-  }
-
-  private boolean hasRebooted(NodeName node) {
-    Optional<JobStatus> start =
-        steps.input().status(node).flatMap(status -> status.job(steps.operation().job(startJob)));
-    return start.orElse(null) instanceof JobStatus.Succeeded(String before)
-        && bootId(node).filter(now -> !now.equals(before)).isPresent();
-  }
-
-  private Optional<String> bootId(NodeName node) {
-    return steps.input().known(node, NodeStatus::machine).flatMap(MachineStatus::bootId);
+    return steps.awaitJob(phase, source.node(), name, job).isPresent();
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.gluster.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,8 @@ final class InterruptedCopyCheckTest {
   private static final VolumeName VOLUME = new VolumeName("docker");
   private static final BrickLocation SOURCE = brick(1);
   private static final BrickLocation ADDED = brick(2);
+  private static final List<BackgroundJob> LOOKUP =
+      List.of(new BackgroundJob.LookUpFiles(VOLUME, SOURCE.path()));
   private static final ClusterSpec SPEC =
       ((ClusterSpecResult.Valid)
               ClusterYaml.parse(
@@ -59,51 +62,69 @@ final class InterruptedCopyCheckTest {
     for (BrickLocation brick : List.of(SOURCE, ADDED)) {
       nodes.put(brick.node(), NodeStatus.builder(brick.node()).build());
       boot(brick.node(), "first");
-      finish(brick.node(), operation.job("start"), "first");
     }
   }
 
   @Test
-  void looksUpNothingWithoutReboot() {
+  void looksUpFilesOnceWithoutKnowingOfEarlierReboots() {
+    assertEquals(LOOKUP, runJobs());
     assertEquals(List.of(), runJobs());
   }
 
   @Test
+  void waitsForUnknownBootId() {
+    runJobs();
+    nodes.put(ADDED.node(), NodeStatus.builder(ADDED.node()).build());
+    PlanningInput input = input();
+    PlanBuilder builder = new PlanBuilder(input);
+
+    assertFalse(isDone(input, builder));
+    assertEquals(List.of(), builder.build().steps());
+  }
+
+  @Test
   void looksUpFilesOfSourceOnceAfterEachReboot() {
-    var lookUp = List.of(new BackgroundJob.LookUpFiles(VOLUME, SOURCE.path()));
+    runJobs();
 
     boot(ADDED.node(), "second");
-    assertEquals(lookUp, runJobs());
+    assertEquals(LOOKUP, runJobs());
     assertEquals(List.of(), runJobs());
 
     boot(SOURCE.node(), "second");
-    assertEquals(lookUp, runJobs());
+    assertEquals(LOOKUP, runJobs());
+  }
+
+  private PlanningInput input() {
+    SortedMap<NodeName, Observation> observations = new TreeMap<>();
+    nodes.forEach(
+        (node, status) -> observations.put(node, new Observation.Reachable(status, List.of())));
+    return new PlanningInput(
+        SPEC, observations, Ledger.empty(new ClusterId("home")).with(operations));
+  }
+
+  private boolean isDone(PlanningInput input, PlanBuilder builder) {
+    OperationSteps steps = new OperationSteps(operation, input, builder);
+    return new InterruptedCopyCheck(steps, VOLUME, SOURCE, List.of(ADDED)).isDone();
   }
 
   /** Runs one pass, lets its jobs succeed, and returns them. */
   private List<BackgroundJob> runJobs() {
-    SortedMap<NodeName, Observation> observations = new TreeMap<>();
-    nodes.forEach(
-        (node, status) -> observations.put(node, new Observation.Reachable(status, List.of())));
-    PlanningInput input =
-        new PlanningInput(SPEC, observations, Ledger.empty(new ClusterId("home")).with(operations));
+    PlanningInput input = input();
     PlanBuilder builder = new PlanBuilder(input);
-    OperationSteps steps = new OperationSteps(operation, input, builder);
-    boolean done =
-        new InterruptedCopyCheck(steps, VOLUME, SOURCE, List.of(ADDED), "start").isDone();
+    boolean done = isDone(input, builder);
     List<BackgroundJob> jobs = new ArrayList<>();
     for (var step : builder.build().steps()) {
       HostStep.StartJob start = (HostStep.StartJob) step;
       assertEquals(SOURCE.node(), start.node());
-      finish(start.node(), start.id(), "");
+      finish(start.node(), start.id());
       jobs.add(start.job());
     }
     assertEquals(jobs.isEmpty(), done);
     return jobs;
   }
 
-  private void finish(NodeName node, JobId job, String result) {
-    nodes.put(node, status(node).withJob(job, Optional.of(new JobStatus.Succeeded(result))));
+  private void finish(NodeName node, JobId job) {
+    nodes.put(node, status(node).withJob(job, Optional.of(new JobStatus.Succeeded(""))));
   }
 
   private void boot(NodeName node, String bootId) {

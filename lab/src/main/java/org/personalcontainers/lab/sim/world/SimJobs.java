@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BrickChecksums;
@@ -22,13 +21,11 @@ final class SimJobs {
 
   private final World world;
   private final Machine machine;
-  private final Supplier<String> bootId;
   private final Map<JobId, JobReport> running = new LinkedHashMap<>();
 
-  SimJobs(World world, Machine machine, Supplier<String> bootId) {
+  SimJobs(World world, Machine machine) {
     this.world = world;
     this.machine = machine;
-    this.bootId = bootId;
   }
 
   private JobStatus run(BackgroundJob job) {
@@ -60,9 +57,10 @@ final class SimJobs {
       case BackgroundJob.DescribeMachine _ -> new JobStatus.Succeeded("Simulated");
       case BackgroundJob.MeasureSync _, BackgroundJob.TestVolume _ ->
           new JobStatus.Succeeded("1000");
-      case BackgroundJob.SetMountServers _, BackgroundJob.HoldMounts _ ->
+      case BackgroundJob.SetMountServers _,
+          BackgroundJob.HoldMounts _,
+          BackgroundJob.AwaitMounts _ ->
           new JobStatus.Succeeded("");
-      case BackgroundJob.AwaitMounts _ -> new JobStatus.Succeeded(bootId.get());
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();
         yield new JobStatus.Succeeded("");

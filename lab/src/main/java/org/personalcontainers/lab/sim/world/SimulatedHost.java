@@ -64,7 +64,7 @@ final class SimulatedHost implements HostSystem {
 
     this.machine = machine;
     this.mounts = mounts;
-    this.jobs = new SimJobs(world, machine, () -> bootId(boots));
+    this.jobs = new SimJobs(world, machine);
     this.healthy = healthy(machine.address(), boots);
     this.host = new CachedView<>(world, this::readHost);
     this.mounted = new CachedView<>(world, mounts::status);
@@ -84,11 +84,7 @@ final class SimulatedHost implements HostSystem {
         Optional.empty(),
         Optional.of(true),
         Optional.of(true),
-        Optional.of(bootId(boots)));
-  }
-
-  private static String bootId(int boots) {
-    return "boot-" + boots;
+        Optional.of("boot-" + boots));
   }
 
   private Optional<String> unavailability() {
