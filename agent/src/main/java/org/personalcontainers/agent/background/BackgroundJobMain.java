@@ -27,12 +27,12 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.status.DirectorySpace;
-import org.personalcontainers.gluster.host.BrickChecksumCalculator;
-import org.personalcontainers.gluster.host.BrickImage;
-import org.personalcontainers.gluster.host.HealJobs;
-import org.personalcontainers.gluster.host.MountSwitchJob;
-import org.personalcontainers.gluster.host.SplitBrainJobs;
-import org.personalcontainers.gluster.host.VolfileHold;
+import org.personalcontainers.gluster.brick.BrickChecksumCalculator;
+import org.personalcontainers.gluster.brick.BrickImage;
+import org.personalcontainers.gluster.heal.HealJobs;
+import org.personalcontainers.gluster.heal.MountSwitchJob;
+import org.personalcontainers.gluster.heal.SplitBrainJobs;
+import org.personalcontainers.gluster.heal.VolfileHold;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Runs one background job and stores its result. */

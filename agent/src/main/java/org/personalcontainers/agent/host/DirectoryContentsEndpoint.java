@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.DirectoryContents;
-import org.personalcontainers.gluster.host.BrickFileWalker;
+import org.personalcontainers.gluster.brick.BrickFileWalker;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.AgentErrorException;

@@ -27,7 +27,7 @@ import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.ShardChecksums;
-import org.personalcontainers.gluster.host.BrickImage;
+import org.personalcontainers.gluster.brick.BrickImage;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;

@@ -28,6 +28,8 @@ import org.personalcontainers.core.health.StorageHealth.HealBacklog;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.gluster.brick.BrickHandles;
+import org.personalcontainers.gluster.heal.HealCounter;
 
 /**
  * Reads the health of one brick from its directory. It never uses a mount, and runs a command only
@@ -35,13 +37,8 @@ import org.personalcontainers.core.status.GlusterVolume;
  */
 final class BrickProbe {
   /** The prefix of Gluster's own entries in the brick directory. */
-  static final String METADATA = ".glusterfs";
-
   private static final String ROOT_HANDLE =
-      METADATA + "/00/00/00000000-0000-0000-0000-000000000001";
-
-  /** Has an entry for each file that another brick lacks. Writes in progress use another index. */
-  static final String HEAL_INDEX = METADATA + "/indices/xattrop";
+      BrickHandles.METADATA + "/00/00/00000000-0000-0000-0000-000000000001";
 
   /** Longer than the time between the probes of different nodes in one round. */
   private static final Duration ROOT_SETTLE_TIME = Duration.ofSeconds(5);
@@ -80,7 +77,7 @@ final class BrickProbe {
     Optional<List<String>> entries = rootEntries(nanos);
     HealBacklog backlog = backlog(volume, nanos);
     // Gluster creates the root handle when the brick starts.
-    String required = brick.isOnline() ? ROOT_HANDLE : METADATA;
+    String required = brick.isOnline() ? ROOT_HANDLE : BrickHandles.METADATA;
     return new BrickHealth(
         volume.name(),
         brick.path(),
@@ -99,7 +96,7 @@ final class BrickProbe {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
         for (Path entry : entries) {
           String name = entry.getFileName().toString();
-          if (!name.startsWith(METADATA)
+          if (!name.startsWith(BrickHandles.METADATA)
               && names.add(name)
               && names.size() > StorageHealth.MAX_ROOT_ENTRIES) {
             names.pollLast();
@@ -119,7 +116,8 @@ final class BrickProbe {
     Set<String> gone = new HashSet<>(indexSample);
     Set<String> sample = new HashSet<>();
     int size = 0;
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory.resolve(HEAL_INDEX))) {
+    try (DirectoryStream<Path> entries =
+        Files.newDirectoryStream(directory.resolve(BrickHandles.HEAL_INDEX))) {
       for (Path entry : entries) {
         String name = entry.getFileName().toString();
         // The entries are hard links to a file with this prefix.
@@ -182,7 +180,7 @@ final class BrickProbe {
         for (Path entry : list(directories.remove())) {
           visited++;
           String name = entry.getFileName().toString();
-          if (name.startsWith(BrickProbe.METADATA) || BACKUP_NAME.matcher(name).find()) {
+          if (name.startsWith(BrickHandles.METADATA) || BACKUP_NAME.matcher(name).find()) {
             continue;
           }
           boolean isDirectory = Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);

@@ -24,6 +24,10 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.gluster.command.GlusterCli;
+import org.personalcontainers.gluster.heal.AsyncHealCount;
+import org.personalcontainers.gluster.heal.HealCounter;
+import org.personalcontainers.gluster.heal.HealFixProbe;
 
 /**
  * Implements the Gluster port with the gluster CLI.

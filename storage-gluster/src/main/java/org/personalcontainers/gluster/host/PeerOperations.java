@@ -10,6 +10,9 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.gluster.command.GlusterCli;
+import org.personalcontainers.gluster.command.GlusterReply;
+import org.personalcontainers.gluster.command.GlusterVolumeInfo;
 
 /** Operations that make the local glusterd join or rejoin a pool. */
 record PeerOperations(

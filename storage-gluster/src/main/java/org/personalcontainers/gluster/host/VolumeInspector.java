@@ -22,7 +22,19 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.gluster.host.BrickProcesses.ProcessStatus;
+import org.personalcontainers.gluster.command.BrickProcesses;
+import org.personalcontainers.gluster.command.BrickProcesses.ProcessStatus;
+import org.personalcontainers.gluster.command.GlusterCli;
+import org.personalcontainers.gluster.command.GlusterErrors;
+import org.personalcontainers.gluster.command.GlusterOutputException;
+import org.personalcontainers.gluster.command.GlusterReply;
+import org.personalcontainers.gluster.command.GlusterVolumeInfo;
+import org.personalcontainers.gluster.command.LockRetry;
+import org.personalcontainers.gluster.command.XmlElement;
+import org.personalcontainers.gluster.heal.AsyncHealCount;
+import org.personalcontainers.gluster.heal.HealCounter;
+import org.personalcontainers.gluster.heal.HealFixProbe;
+import org.personalcontainers.gluster.heal.SelfHealDaemons;
 
 /** Reads the pool and the volumes from the local glusterd. */
 final class VolumeInspector {

@@ -18,6 +18,14 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.gluster.brick.RawPaths;
+import org.personalcontainers.gluster.command.GlusterCli;
+import org.personalcontainers.gluster.command.GlusterErrors;
+import org.personalcontainers.gluster.command.GlusterReply;
+import org.personalcontainers.gluster.command.GlusterVolumeInfo;
+import org.personalcontainers.gluster.heal.HandleRestorer;
+import org.personalcontainers.gluster.heal.HealPause;
+import org.personalcontainers.gluster.heal.PendingHealLookup;
 
 /** Operations that create and change volumes. */
 final class VolumeOperations {

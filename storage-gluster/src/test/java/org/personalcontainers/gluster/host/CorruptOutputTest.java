@@ -14,8 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.gluster.host.GlusterCli.XmlElementParser;
-import org.personalcontainers.gluster.host.HealCounter.HealInfoParser;
+import org.personalcontainers.gluster.command.BrickProcesses;
+import org.personalcontainers.gluster.command.GlusterCli.XmlElementParser;
+import org.personalcontainers.gluster.command.GlusterOutputException;
+import org.personalcontainers.gluster.command.GlusterReply;
+import org.personalcontainers.gluster.command.GlusterVolumeInfo;
+import org.personalcontainers.gluster.command.XmlElement;
+import org.personalcontainers.gluster.heal.HealCounter.HealInfoParser;
 import org.personalcontainers.gluster.host.VolumeInspector.PoolListParser;
 
 /**

@@ -15,8 +15,13 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.gluster.host.GlusterCli.XmlElementParser;
-import org.personalcontainers.gluster.host.HealCounter.HealInfoParser;
+import org.personalcontainers.gluster.command.BrickProcesses;
+import org.personalcontainers.gluster.command.GlusterCli.XmlElementParser;
+import org.personalcontainers.gluster.command.GlusterOutputException;
+import org.personalcontainers.gluster.command.GlusterReply;
+import org.personalcontainers.gluster.command.GlusterVolumeInfo;
+import org.personalcontainers.gluster.command.XmlElement;
+import org.personalcontainers.gluster.heal.HealCounter.HealInfoParser;
 import org.personalcontainers.gluster.host.VolumeInspector.PoolListParser;
 
 /** Checks that the adapter handles any gluster output without unexpected exceptions. */

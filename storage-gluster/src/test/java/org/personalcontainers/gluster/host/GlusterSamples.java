@@ -6,10 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import org.personalcontainers.gluster.host.GlusterCli.XmlElementParser;
+import org.personalcontainers.gluster.command.GlusterCli.XmlElementParser;
+import org.personalcontainers.gluster.command.XmlElement;
 
 /** Output of Gluster 11.1, recorded on real nodes. */
-final class GlusterSamples {
+public final class GlusterSamples {
   static final List<String> ALL =
       List.of(
           "busy.xml",
@@ -38,7 +39,7 @@ final class GlusterSamples {
 
   private GlusterSamples() {}
 
-  static String text(String name) {
+  public static String text(String name) {
     try (InputStream stream = GlusterSamples.class.getResourceAsStream(name)) {
       return new String(
           Objects.requireNonNull(stream, name).readAllBytes(), StandardCharsets.UTF_8);

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
+import org.personalcontainers.gluster.command.GlusterCli;
+import org.personalcontainers.gluster.heal.HealFixProbe;
 import org.personalcontainers.gluster.host.GlusterCliAdapter.LocalBrickStarter;
 
 /** Tests starting the local brick while another node's brick must stay offline. */

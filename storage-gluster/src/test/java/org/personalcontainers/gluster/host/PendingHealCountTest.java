@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.gluster.heal.AsyncHealCount;
 
 /** Tests the count of files pending heal and how often it is queried. */
 class PendingHealCountTest extends HealthyPoolFixture {

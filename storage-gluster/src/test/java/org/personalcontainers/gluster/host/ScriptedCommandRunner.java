@@ -9,21 +9,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.personalcontainers.core.process.CommandRunner;
 
 /** A fake runner that returns scripted output and records the commands. */
-final class ScriptedCommandRunner implements CommandRunner {
+public final class ScriptedCommandRunner implements CommandRunner {
   private final Map<String, Result> rules = new LinkedHashMap<>();
   private final List<String> executed = new CopyOnWriteArrayList<>();
 
   /** Adds a rule. The last rule that is a substring of the command line wins. */
-  ScriptedCommandRunner respond(String part, Result outcome) {
+  public ScriptedCommandRunner respond(String part, Result outcome) {
     rules.put(part, outcome);
     return this;
   }
 
-  ScriptedCommandRunner respond(String part, String out) {
+  public ScriptedCommandRunner respond(String part, String out) {
     return respond(part, new Exited(0, out, ""));
   }
 
-  ScriptedCommandRunner respondWithSample(String part, String name) {
+  public ScriptedCommandRunner respondWithSample(String part, String name) {
     return respond(part, GlusterSamples.text(name));
   }
 
@@ -31,7 +31,7 @@ final class ScriptedCommandRunner implements CommandRunner {
     return List.copyOf(executed);
   }
 
-  List<String> executedMatching(String part) {
+  public List<String> executedMatching(String part) {
     return executed.stream().filter(line -> line.contains(part)).toList();
   }
 

@@ -39,7 +39,7 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
-import org.personalcontainers.gluster.host.BrickChecksumCalculator;
+import org.personalcontainers.gluster.brick.BrickChecksumCalculator;
 
 /** Runs the verifier and its jobs on two directories of one node. */
 final class BrickVerifierTest {

@@ -1,0 +1,2 @@
+/** Runs the gluster CLI, and parses its output. */
+package org.personalcontainers.gluster.command;
