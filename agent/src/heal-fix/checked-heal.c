@@ -12,6 +12,8 @@
 #include "afr.h"
 #include "afr-self-heal.h"
 
+#define BYTES_PER_LOCK (1024 * 1024)
+
 /* A brick drops the locks of a client that disconnects. */
 static gf_boolean_t
 may_have_lost_locks(call_frame_t *frame)
@@ -68,9 +70,24 @@ is_source_current(call_frame_t *frame, xlator_t *afr, inode_t *file, int source,
     return current;
 }
 
+static int
+copy_block(call_frame_t *frame, xlator_t *afr, fd_t *fd, int source, unsigned char *sinks,
+           off_t start, size_t length, int algorithm, struct afr_reply *at_choice)
+{
+    if (algorithm == AFR_SELFHEAL_DATA_DIFF &&
+        __afr_can_skip_data_block_heal(frame, afr, fd, source, sinks, start, length,
+                                       &at_choice[source].poststat))
+        return 0;
+    return __afr_selfheal_data_read_write(frame, afr, fd, source, sinks, start, length, at_choice,
+                                          algorithm);
+}
+
 /*
  * The marks belong to the whole file, so the lock covers all of it, on all bricks. No write is in
  * progress while it is held. The frame "heal" is older than all locks of this heal.
+ *
+ * GlusterFS calls this for each block in turn. The blocks of a sparse file are small, so the first
+ * call of each group copies the whole group under one lock.
  */
 static int
 copy_block_if_current(call_frame_t *heal, call_frame_t *frame, xlator_t *afr, fd_t *fd, int source,
@@ -79,19 +96,20 @@ copy_block_if_current(call_frame_t *heal, call_frame_t *frame, xlator_t *afr, fd
 {
     int bricks = ((afr_private_t *)afr->private)->child_count;
     unsigned char *locked = alloca0(bricks);
+    off_t group = length < BYTES_PER_LOCK ? BYTES_PER_LOCK / length * length : length;
+    off_t end = min(start + group, (off_t)at_choice[source].poststat.ia_size);
     int result = 0;
 
+    if (start % group != 0)
+        return 0;
     if (afr_selfheal_inodelk(frame, afr, fd->inode, afr->name, 0, 0, locked) < bricks ||
         !is_source_current(frame, afr, fd->inode, source, at_choice) || may_have_lost_locks(heal)) {
         gf_log(afr->name, GF_LOG_INFO, "stopping the heal of %s: its source may be outdated",
                uuid_utoa(fd->inode->gfid));
         result = -ENOTCONN;
-    } else if (algorithm != AFR_SELFHEAL_DATA_DIFF ||
-               !__afr_can_skip_data_block_heal(frame, afr, fd, source, sinks, start, length,
-                                               &at_choice[source].poststat)) {
-        result = __afr_selfheal_data_read_write(frame, afr, fd, source, sinks, start, length,
-                                                at_choice, algorithm);
     }
+    for (; start < end && result >= 0; start += length)
+        result = copy_block(frame, afr, fd, source, sinks, start, length, algorithm, at_choice);
     afr_selfheal_uninodelk(frame, afr, fd->inode, afr->name, 0, 0, locked);
     return result;
 }

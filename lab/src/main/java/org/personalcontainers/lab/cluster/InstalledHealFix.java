@@ -12,7 +12,7 @@ public record InstalledHealFix(RealNode node) {
     return node.run(
             "sh",
             "-c",
-            "cd /usr/lib/*/glusterfs/*/filter && ls *-heal-fix ../xlator/cluster/*-heal-fix-*.so")
+            "cd /usr/lib/*/glusterfs/*/filter && ls *.heal-fix ../xlator/cluster/*-heal-fix-*.so")
         .ok();
   }
 

@@ -29,7 +29,7 @@ rm -r "$work" "$tree/usr/sbin/policy-rc.d"
 cd "$tree"
 # An earlier release has no heal fix.
 [ -d usr/share/personal-containers/heal-fix ] || exit 0
-if [ ! -f usr/lib/*/glusterfs/*/filter/personal-containers-heal-fix ]; then
+if [ ! -f usr/lib/*/glusterfs/*/filter/personal-containers.heal-fix ]; then
   tail -n 5 var/log/personal-containers-heal-fix.log >&2
   exit 1
 fi

@@ -22,6 +22,10 @@ record HealRace(RealLab lab, String template) {
   private static final String BRICK = "/gluster/race";
   private static final String MOUNT = "/run/race";
 
+  /** The agents' queries take Gluster's lock too. */
+  private static final String RETRY =
+      "for i in 1 2 3 4 5; do gluster --mode=script volume %s && exit; sleep 1; done; exit 1";
+
   /** The reason for the heal. */
   enum Mode {
     /** A write on pi2 was interrupted. */
@@ -69,9 +73,9 @@ record HealRace(RealLab lab, String template) {
           .toList();
     } finally {
       writer.run("sh", "-c", "nft delete table inet race; umount " + MOUNT);
-      gluster("stop race");
-      gluster("delete race");
-      lab.nodes().forEach(node -> node.output("rm", "-r", BRICK));
+      writer.run("sh", "-c", RETRY.formatted("stop race"));
+      writer.run("sh", "-c", RETRY.formatted("delete race"));
+      lab.nodes().forEach(node -> node.run("rm", "-r", BRICK));
     }
   }
 
@@ -82,7 +86,7 @@ record HealRace(RealLab lab, String template) {
             .lines()
             .dropWhile(line -> !line.startsWith("Options"))
             .skip(1)
-            .filter(line -> !line.matches(".*(transport|granular|fips|heal-timeout).*"))
+            .filter(line -> !line.matches(".*(transport|nfs|granular|fips|heal-timeout).*"))
             .map(line -> line.replaceFirst(":", ""))
             .toList();
     gluster("set race " + String.join(" ", options));
@@ -122,11 +126,7 @@ record HealRace(RealLab lab, String template) {
     return open.contains(gfid) || open.contains(BRICK + "/file");
   }
 
-  /** Retries, because the agents' queries take Gluster's lock too. */
   private String gluster(String command) {
-    return lab.node("pi1")
-        .shell(
-            "for i in 1 2 3 4 5; do gluster --mode=script volume %s && exit; sleep 1; done; exit 1"
-                .formatted(command));
+    return lab.node("pi1").shell(RETRY.formatted(command));
   }
 }

@@ -31,11 +31,15 @@ final class HealOptions {
     return options;
   }
 
-  /** While a brick's daemon is unknown, such as during a reboot, the interval does not change. */
+  /**
+   * A daemon heals only for the bricks of its own node. While one is unknown, such as during a
+   * reboot, the interval does not change.
+   */
   private static String interval(
       PoolView pool, VolumeRecord.Created created, GlusterVolume actual) {
-    if (pool.members().stream()
-        .flatMap(member -> pool.volume(member, actual.name()).stream())
+    if (created
+        .allBricks()
+        .flatMap(brick -> pool.volume(brick.node(), actual.name()).stream())
         .anyMatch(GlusterVolume::lacksHealFix)) {
       return DAILY;
     }

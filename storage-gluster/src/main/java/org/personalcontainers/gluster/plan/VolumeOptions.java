@@ -35,6 +35,12 @@ public final class VolumeOptions {
    */
   private static final String EAGER_LOCK = "cluster.eager-lock";
 
+  /**
+   * A brick drops the locks of a client that disconnects. Its queued writes, such as those of a
+   * heal, could otherwise overwrite newer ones.
+   */
+  private static final String DROP_QUEUED_REQUESTS = "performance.iot-cleanup-disconnected-reqs";
+
   /** The operator may have set names or patterns, which only Gluster can evaluate. */
   private static final Pattern PLAIN_ADDRESSES = Pattern.compile("[0-9.,]+");
 
@@ -83,7 +89,7 @@ public final class VolumeOptions {
           Map.entry(EAGER_LOCK, "off"),
           Map.entry("network.remote-dio", "disable"),
           Map.entry("performance.io-cache", "off"),
-          Map.entry("performance.iot-cleanup-disconnected-reqs", "on"),
+          Map.entry(DROP_QUEUED_REQUESTS, "on"),
           Map.entry("performance.open-behind", "off"),
           Map.entry("performance.quick-read", "off"),
           Map.entry("performance.read-ahead", "off"),
@@ -102,6 +108,7 @@ public final class VolumeOptions {
       options.putAll(SHARDING);
     }
     options.put(EAGER_LOCK, "off");
+    options.put(DROP_QUEUED_REQUESTS, "on");
     if (input.areMembersKnown()) {
       options.put(AUTH_ALLOW, addresses(input));
     }

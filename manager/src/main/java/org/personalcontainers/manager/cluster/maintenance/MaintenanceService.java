@@ -41,20 +41,18 @@ import org.personalcontainers.transport.agent.AgentEndpoints;
 public record MaintenanceService(ApiContext context, NodeName self, FindingSource health) {
   /**
    * An unfinished upgrade causes these, and another upgrade resolves them. A drain can fail a job.
-   * The heal fix can need a newer GlusterFS, if the mirror no longer has the installed one's
-   * source.
    */
   private static final List<FindingCode> IGNORED =
-      List.of(
-          FindingCode.MIXED_VERSIONS,
-          FindingCode.OPERATION_FAILED,
-          FindingCode.JOB_FAILED,
-          FindingCode.HEAL_FIX_MISSING);
+      List.of(FindingCode.MIXED_VERSIONS, FindingCode.OPERATION_FAILED, FindingCode.JOB_FAILED);
 
-  /** Maintenance can make none of these worse. */
+  /**
+   * Maintenance can make none of these worse. The heal fix can even need an update, because a
+   * mirror keeps only the newest source of GlusterFS.
+   */
   private static final List<FindingCode> HARMLESS =
       List.of(
           FindingCode.FAILOVER_NOT_READY,
+          FindingCode.HEAL_FIX_MISSING,
           FindingCode.MAINTENANCE_WINDOW_MISSED,
           FindingCode.SHARE_UNAVAILABLE,
           FindingCode.SOURCE_POLL_FAILED,

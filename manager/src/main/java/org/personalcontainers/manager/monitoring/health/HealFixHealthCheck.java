@@ -6,14 +6,18 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
 
-/** Reports a self-heal daemon that runs GlusterFS's stock translator. See ADR 92. */
+/**
+ * Reports a self-heal daemon that runs GlusterFS's stock translator. On a node without a brick, it
+ * heals nothing. See ADR 92.
+ */
 final class HealFixHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
     for (NodeName node : input.cluster().spec().nodes().keySet()) {
-      if (input.cluster().known(node, NodeStatus::volumes).stream()
-          .flatMap(volumes -> volumes.values().stream())
-          .anyMatch(GlusterVolume::lacksHealFix)) {
+      if (input.cluster().ledger().hasBrickOn(node)
+          && input.cluster().known(node, NodeStatus::volumes).stream()
+              .flatMap(volumes -> volumes.values().stream())
+              .anyMatch(GlusterVolume::lacksHealFix)) {
         findings.warning(
             FindingCode.HEAL_FIX_MISSING,
             EventSubject.node(node),
