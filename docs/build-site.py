@@ -9,7 +9,7 @@ import subprocess
 import venv
 from pathlib import Path
 
-GENERATOR = "zensical==0.1.1"
+GENERATOR = "zensical==0.1.9"
 WORK = Path("target/docs")
 
 

@@ -5,10 +5,10 @@ set -eu
 cd "$(dirname "$0")"
 
 # The checksums are from SHASUMS256.txt of this release.
-version=v24.19.0
+version=v26.15.1
 mirror=${NODEJS_ORG_MIRROR:-https://nodejs.org/dist}
 pinned=$PWD/target/node-$version
-install_hint="install Node.js 22.12 or newer with npm"
+install_hint="install Node.js 26 or newer with npm"
 
 fail() {
     echo "error: $1" >&2
@@ -20,7 +20,7 @@ fail() {
 has_node() {
     command -v npm > /dev/null || return 1
     case $(node --version 2> /dev/null) in
-        v20.19.* | v20.[2-9][0-9].* | v22.1[2-9].* | v22.[2-9][0-9].* | v2[3-9].* | v[3-9][0-9].*) ;;
+        v2[6-9].* | v[3-9][0-9].*) ;;
         *) return 1 ;;
     esac
 }
@@ -31,10 +31,10 @@ sha256() {
 
 download_node() {
     case $(uname -sm) in
-        "Linux x86_64") platform=linux-x64 sum=f625d97cd707df4ff96254916fbc5ff014f09c09effe5a1e0ca8f6d41a8789d4 ;;
-        "Linux aarch64") platform=linux-arm64 sum=d28c8a5bf0a808f0ed434a1dce8c54ae98f0371c0bd86ac58abc613f73e6643f ;;
-        "Darwin x86_64") platform=darwin-x64 sum=d1b5e999db158c62fe8f7267a4476b035d8bd93b1a605bac24a3f0dd166e3316 ;;
-        "Darwin arm64") platform=darwin-arm64 sum=8294b7aa9b03997481c06babf1e8b270c859358f27da57a11509afe537ac381d ;;
+        "Linux x86_64") platform=linux-x64 sum=1866b4e5a0116e006cdffd40c32980429760613406df18fa5e8900efd0a662cd ;;
+        "Linux aarch64") platform=linux-arm64 sum=445cbe20f8dd106dabd470c81bcb0f7758684dac81dc2b68dffcb8af6de927b5 ;;
+        "Darwin x86_64") platform=darwin-x64 sum=e03baed9ebdf74d98987bff133984d3546458ace517fe6669c6e995ff0c61a32 ;;
+        "Darwin arm64") platform=darwin-arm64 sum=61736b6519adcc3142aba5a7cffe0763cd750f96b58a27ea4c95f109d9fe6515 ;;
         *) fail "the web UI needs Node.js, and there is no download for $(uname -sm)" "$install_hint" ;;
     esac
     command -v curl > /dev/null || fail "cannot download Node.js without curl" "install curl, or $install_hint"
@@ -55,7 +55,7 @@ download_node() {
 if ! has_node; then
     [ -d "$pinned" ] || download_node
     export PATH="$pinned/bin:$PATH"
-    has_node || fail "$pinned/bin/node does not run on this machine" "$install_hint"
+    has_node || fail "$pinned/bin/node does not run on this machine" "on Debian, install libatomic1; or $install_hint"
 fi
 
 export npm_config_update_notifier=false

@@ -23,6 +23,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: sudo .mvn/install-maven.sh
       - uses: mamba-org/setup-micromamba@v2
         with:
           environment-name: scan

@@ -38,6 +38,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: sudo .mvn/install-maven.sh
       - id: pages
         uses: actions/configure-pages@v5
       - name: Import the signing key

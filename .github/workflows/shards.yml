@@ -70,12 +70,13 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git maven openjdk-25-jdk-headless procps python3
+          apt-get install -y --no-install-recommends ca-certificates curl git libatomic1 maven openjdk-25-jdk-headless procps python3
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false
+      - run: .mvn/install-maven.sh
       # For CatalogueAppsTest, NewcomerInBrowserTest, TerraformTest and WorkflowsTest.
       - if: matrix.shard == 'catalogue-apps' || matrix.shard == 'install' || matrix.shard == 'packages' || matrix.shard == 'ui'
         uses: mamba-org/setup-micromamba@v2

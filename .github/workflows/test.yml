@@ -24,12 +24,13 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git maven openjdk-25-jdk-headless procps python3 rsync
+          apt-get install -y --no-install-recommends ca-certificates curl git libatomic1 maven openjdk-25-jdk-headless procps python3 rsync
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false
+      - run: .mvn/install-maven.sh
       - name: Run the tests, the demo and the smoke suite
         run: .ci/run
       - if: failure()
@@ -47,5 +48,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - name: Build the documentation site
         run: docs/build-site.py

@@ -20,7 +20,7 @@ const colors = HighlightStyle.define([
 /** A YAML editor that marks the lines of an error. It is read-only without `onChange`. */
 export default function Editor({ name, text, onChange, error }: Props) {
   const host = useRef<HTMLDivElement>(null);
-  const view = useRef<EditorView>();
+  const view = useRef<EditorView>(undefined);
   const listener = useRef(onChange);
   listener.current = onChange;
 

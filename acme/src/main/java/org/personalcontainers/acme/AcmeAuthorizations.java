@@ -31,13 +31,12 @@ final class AcmeAuthorizations {
       throws AcmeException {
     return authorization
         .findChallenge(type)
-        .orElseThrow(
-            () ->
-                new AcmeException(
-                    "the ACME server does not offer this challenge type; it offers "
-                        + authorization.getChallenges().stream()
-                            .map(Challenge::getType)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new AcmeException(
+                "the ACME server does not offer this challenge type; it offers "
+                    + authorization.getChallenges().stream()
+                        .map(Challenge::getType)
+                        .collect(Collectors.joining(", "))));
   }
 
   /** Triggers the challenge and waits for the result. Returns the failure, or empty on success. */

@@ -62,11 +62,10 @@ record DomainRoutingCheck(DomainName name, DomainResolution resolution) {
   Optional<String> findMisrouting(List<IpAddress> nodes, ChallengeProbe probe) {
     return IngressResponseMatcher.of(nodes, probe)
         .map(signature -> run(signature::mismatch, nodes))
-        .flatMap(
-            result ->
-                result instanceof Result.Misrouted(String problem)
-                    ? Optional.of(problem)
-                    : Optional.empty());
+        .flatMap(result ->
+            result instanceof Result.Misrouted(String problem)
+                ? Optional.of(problem)
+                : Optional.empty());
   }
 
   private Optional<String> noAddressProblem() {

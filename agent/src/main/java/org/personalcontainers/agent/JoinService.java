@@ -239,11 +239,10 @@ final class JoinService implements AutoCloseable {
    * they are rate limited.
    */
   RequestHandler tlsHandler(RequestHandler memberHandler) {
-    return rateLimiter.wrap(
-        request ->
-            request.peer() instanceof RemotePeer.Unauthenticated
-                ? AgentRoute.dispatch(session.publicRoutes(), memberHandler).handle(request)
-                : memberHandler.handle(request));
+    return rateLimiter.wrap(request ->
+        request.peer() instanceof RemotePeer.Unauthenticated
+            ? AgentRoute.dispatch(session.publicRoutes(), memberHandler).handle(request)
+            : memberHandler.handle(request));
   }
 
   /**

@@ -97,12 +97,11 @@ record CompletionNames(CliConsole console, List<String> args, List<String> posit
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     CliConsole quiet =
         new CliConsole(InputStream.nullInputStream(), discard, discard, console.environment());
-    return lookUp(
-        () -> {
-          try (ApiClient client = new EndpointResolver(quiet).manager(contextOption())) {
-            return names.apply(client.send(endpoint));
-          }
-        });
+    return lookUp(() -> {
+      try (ApiClient client = new EndpointResolver(quiet).manager(contextOption())) {
+        return names.apply(client.send(endpoint));
+      }
+    });
   }
 
   private ParseResult contextOption() {

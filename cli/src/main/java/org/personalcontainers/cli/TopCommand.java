@@ -100,16 +100,13 @@ final class TopCommand {
     var rows = TextTable.builder("SERVICE", "CPU", "MEMORY", "CONTAINERS", "NODES");
     usage.services().stream()
         .sorted(Comparator.comparingLong(ClusterUsage.Service::cpuMillicores).reversed())
-        .forEach(
-            service ->
-                rows.add(
-                    service.name().value(),
-                    format("%.1f%%", service.cpuMillicores() / 10.0),
-                    ByteSizes.format(service.memoryUsedBytes()),
-                    String.valueOf(service.containers()),
-                    service.nodes().stream()
-                        .map(NodeName::value)
-                        .collect(Collectors.joining(","))));
+        .forEach(service ->
+            rows.add(
+                service.name().value(),
+                format("%.1f%%", service.cpuMillicores() / 10.0),
+                ByteSizes.format(service.memoryUsedBytes()),
+                String.valueOf(service.containers()),
+                service.nodes().stream().map(NodeName::value).collect(Collectors.joining(","))));
     return rows.build();
   }
 

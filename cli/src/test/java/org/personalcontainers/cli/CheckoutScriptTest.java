@@ -229,6 +229,9 @@ final class CheckoutScriptTest {
         esac
         """
             .formatted(echoingJdk(), packagedMvn, mvn));
+    Path installer =
+        Files.createDirectory(checkoutDirectory.resolve(".mvn")).resolve("install-maven.sh");
+    writeScript(installer, "echo upgraded Maven");
 
     ProcessResult result =
         ProcessResult.run(checkoutDirectory, environmentWith(""), List.of("./pcctl", "lab", "up"));
@@ -237,6 +240,7 @@ final class CheckoutScriptTest {
     String installed = Files.readString(aptCalls);
     assertTrue(installed.contains(" openjdk-25-jdk-headless\n"), installed);
     assertTrue(installed.contains(" maven\n"), installed);
+    assertTrue(result.err().contains("upgraded Maven"), result.err());
   }
 
   @Test

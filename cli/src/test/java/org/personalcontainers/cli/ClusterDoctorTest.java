@@ -177,9 +177,8 @@ final class ClusterDoctorTest extends ShopStackFixture {
             "cluster/events.json", "logged in to registry",
             "cluster/cluster.yml", "traefik_version",
             "nodes/pi3/__agent.log", "started [redacted]")
-        .forEach(
-            (name, text) ->
-                assertTrue(files.getOrDefault(name, "").contains(text), name + files + result));
+        .forEach((name, text) ->
+            assertTrue(files.getOrDefault(name, "").contains(text), name + files + result));
   }
 
   private static Map<String, String> unzip(Path file) throws IOException {

@@ -103,14 +103,13 @@ final class CommandSpecsTest {
 
   static Stream<Subcommand<CliCommand>> commands() {
     return CommandDispatcher.subcommands().stream()
-        .flatMap(
-            subcommand ->
-                switch (subcommand.target()) {
-                  case CliCommand command ->
-                      Stream.of(
-                          new Subcommand<>(subcommand.name(), subcommand.summary(), () -> command));
-                  case CommandGroup group -> group.commands().stream();
-                });
+        .flatMap(subcommand ->
+            switch (subcommand.target()) {
+              case CliCommand command ->
+                  Stream.of(
+                      new Subcommand<>(subcommand.name(), subcommand.summary(), () -> command));
+              case CommandGroup group -> group.commands().stream();
+            });
   }
 
   /** Otherwise picocli prints a warning with the help. */

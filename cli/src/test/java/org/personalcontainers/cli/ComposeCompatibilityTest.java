@@ -67,13 +67,12 @@ final class ComposeCompatibilityTest extends ShopStackFixture {
   void acceptsResourcesCreatedWithDocker() throws IOException {
     fixture
         .apiFixture()
-        .setResourceSource(
-            (_, kind) ->
-                switch (kind) {
-                  case NETWORK -> List.of("proxy");
-                  case CONFIG -> List.of("site_v1");
-                  case SECRET -> List.of("db_password");
-                });
+        .setResourceSource((_, kind) ->
+            switch (kind) {
+              case NETWORK -> List.of("proxy");
+              case CONFIG -> List.of("site_v1");
+              case SECRET -> List.of("db_password");
+            });
     CliResult result = fixture.run("stack", "deploy", file("shop.yml", EXTERNALS), "--no-wait");
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
     assertEquals("", result.err());
@@ -83,10 +82,9 @@ final class ComposeCompatibilityTest extends ShopStackFixture {
   void onlyWarnsIfSwarmCannotBeQueried() throws IOException {
     fixture
         .apiFixture()
-        .setResourceSource(
-            (_, _) -> {
-              throw new IOException("no swarm leader");
-            });
+        .setResourceSource((_, _) -> {
+          throw new IOException("no swarm leader");
+        });
     CliResult result = fixture.run("stack", "check", file("shop.yml", EXTERNALS));
     assertEquals(ExitCode.SUCCESS, result.code(), result.err());
     assertContains(result.err(), "cannot check that external network \"proxy\" exists");

@@ -92,36 +92,31 @@ final class NamedVolumeCommandsTest {
         .forEach(it -> observe(it.toBuilder().blocks(Optional.of(BlockStatus.NONE))));
     var volume =
         new DockerVolumes.Volume("shop_data", Optional.of("shop"), true, Optional.empty(), false);
-    api.setVolumeSource(
-        (node, _) ->
-            new DockerVolumes(
-                existing.contains(new DataLocation.Local("shop_data", node.name()))
-                    ? List.of(volume)
-                    : List.of()));
-    api.setUploadSink(
-        (_, request) ->
-            new UploadResult(
-                request.path(),
-                existing.contains(new DataLocation.Shared(VolumeSpec.DEFAULT_MOUNT, request.path()))
-                    ? UploadResult.UploadState.EXISTS
-                    : UploadResult.UploadState.PENDING));
-    cluster.setController(
-        () -> {
-          input().statuses().values().forEach(this::finishJobs);
-          new OperationDriver(
-                  api.context(),
-                  List.of(new DataOperationHandler(api.context())),
-                  Runnable::run,
-                  System.err::println)
-              .runPass(Duration.ZERO);
-          if (state().stacks().get(SHOP) instanceof DesiredStack.Running run && !run.hasPassed()) {
-            DesiredStack passed = run.withGate(run.gate().orElseThrow().passed(List.of()));
-            cluster.change(
-                it ->
-                    new Proposal.Accepted(
-                        it.withStacks(SortedCopies.with(it.stacks(), SHOP, passed))));
-          }
-        });
+    api.setVolumeSource((node, _) ->
+        new DockerVolumes(
+            existing.contains(new DataLocation.Local("shop_data", node.name()))
+                ? List.of(volume)
+                : List.of()));
+    api.setUploadSink((_, request) ->
+        new UploadResult(
+            request.path(),
+            existing.contains(new DataLocation.Shared(VolumeSpec.DEFAULT_MOUNT, request.path()))
+                ? UploadResult.UploadState.EXISTS
+                : UploadResult.UploadState.PENDING));
+    cluster.setController(() -> {
+      input().statuses().values().forEach(this::finishJobs);
+      new OperationDriver(
+              api.context(),
+              List.of(new DataOperationHandler(api.context())),
+              Runnable::run,
+              System.err::println)
+          .runPass(Duration.ZERO);
+      if (state().stacks().get(SHOP) instanceof DesiredStack.Running run && !run.hasPassed()) {
+        DesiredStack passed = run.withGate(run.gate().orElseThrow().passed(List.of()));
+        cluster.change(it ->
+            new Proposal.Accepted(it.withStacks(SortedCopies.with(it.stacks(), SHOP, passed))));
+      }
+    });
   }
 
   @AfterEach
@@ -389,15 +384,13 @@ final class NamedVolumeCommandsTest {
   void doesNotListBindingOfDeletedBlockVolume() {
     fixture
         .apiFixture()
-        .setVolumeSource(
-            (_, _) ->
-                new DockerVolumes(
-                    Stream.of(DATA.dockerVolume(), "shop_nas")
-                        .map(
-                            name ->
-                                new DockerVolumes.Volume(
-                                    name, Optional.of("shop"), false, Optional.empty(), false))
-                        .toList()));
+        .setVolumeSource((_, _) ->
+            new DockerVolumes(
+                Stream.of(DATA.dockerVolume(), "shop_nas")
+                    .map(name ->
+                        new DockerVolumes.Volume(
+                            name, Optional.of("shop"), false, Optional.empty(), false))
+                    .toList()));
     String list = fixture.run("volume", "ls").out();
     assertTrue(list.contains("shop_nas"), list);
     assertFalse(list.contains("shop_data"), list);

@@ -92,14 +92,13 @@ final class NodeReplaceTest {
     ApiFixture apiFixture = ApiFixture.of(folder);
     FakeClusterAccess cluster = apiFixture.cluster();
     // The scenario's steps may be approved already.
-    cluster.change(
-        state -> {
-          Ledger ledger = state.ledger();
-          for (ApprovalId approval : state.ledger().approvals()) {
-            ledger = ledger.withoutApproval(approval);
-          }
-          return new StateChangeRequest.Proposal.Accepted(state.with(ledger), List.of());
-        });
+    cluster.change(state -> {
+      Ledger ledger = state.ledger();
+      for (ApprovalId approval : state.ledger().approvals()) {
+        ledger = ledger.withoutApproval(approval);
+      }
+      return new StateChangeRequest.Proposal.Accepted(state.with(ledger), List.of());
+    });
     NodeStatus blank = cluster.lastPass().orElseThrow().input().status(node).orElseThrow();
     cluster.observe(node, new Observation.Unreachable("no route", Duration.ofMinutes(9)));
     ManagerApi api = apiFixture.api();

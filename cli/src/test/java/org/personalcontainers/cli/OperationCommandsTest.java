@@ -77,28 +77,25 @@ final class OperationCommandsTest {
 
   private void startDeletion(String requestedBy) {
     removeVolumeFromSpec();
-    change(
-        state -> {
-          Ledger ledger = state.ledger();
-          OperationTask task = new OperationTask.DeleteVolume(DOCKER);
-          return state.with(
-              ledger.with(ledger.operations().withStarted(task, requestedBy, ledger.revision())));
-        });
+    change(state -> {
+      Ledger ledger = state.ledger();
+      OperationTask task = new OperationTask.DeleteVolume(DOCKER);
+      return state.with(
+          ledger.with(ledger.operations().withStarted(task, requestedBy, ledger.revision())));
+    });
   }
 
   /** Makes every job end with the given result as soon as it has started. */
   private void finishJobsWith(JobStatus result) {
-    cluster.setController(
-        () -> {
-          for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
-            List<JobReport> jobs =
-                status.jobs().stream().map(job -> new JobReport(job.id(), result, false)).toList();
-            cluster.observe(
-                status.node(),
-                new Observation.Reachable(
-                    status.toBuilder().backgroundJobs(jobs).build(), List.of()));
-          }
-        });
+    cluster.setController(() -> {
+      for (NodeStatus status : cluster.lastPass().orElseThrow().input().statuses().values()) {
+        List<JobReport> jobs =
+            status.jobs().stream().map(job -> new JobReport(job.id(), result, false)).toList();
+        cluster.observe(
+            status.node(),
+            new Observation.Reachable(status.toBuilder().backgroundJobs(jobs).build(), List.of()));
+      }
+    });
   }
 
   private Ledger ledger() {
@@ -272,14 +269,12 @@ final class OperationCommandsTest {
   }
 
   private void finishOperation(OperationTask task, Operation.State result, boolean approved) {
-    change(
-        state -> {
-          Ledger ledger = state.ledger();
-          Operations started = ledger.operations().withStarted(task, "alice", ledger.revision());
-          Operation operation =
-              started.all().getLast().finished(result, Optional.empty(), ledger.revision());
-          return state.with(
-              ledger.with(started.with(approved ? operation.withApproval() : operation)));
-        });
+    change(state -> {
+      Ledger ledger = state.ledger();
+      Operations started = ledger.operations().withStarted(task, "alice", ledger.revision());
+      Operation operation =
+          started.all().getLast().finished(result, Optional.empty(), ledger.revision());
+      return state.with(ledger.with(started.with(approved ? operation.withApproval() : operation)));
+    });
   }
 }

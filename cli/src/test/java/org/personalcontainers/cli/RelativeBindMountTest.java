@@ -42,18 +42,16 @@ final class RelativeBindMountTest extends ShopStackFixture {
   void startAgent() {
     fixture
         .apiFixture()
-        .setUploadSink(
-            (_, request) -> {
-              if (existing.contains(request.path())) {
-                return new UploadResult(request.path(), UploadState.EXISTS);
-              }
-              request.piece().ifPresent(pieces::add);
-              boolean done =
-                  request.piece().filter(UploadPiece::last).isPresent()
-                      && existing.add(request.path());
-              return new UploadResult(
-                  request.path(), done ? UploadState.UPLOADED : UploadState.PENDING);
-            });
+        .setUploadSink((_, request) -> {
+          if (existing.contains(request.path())) {
+            return new UploadResult(request.path(), UploadState.EXISTS);
+          }
+          request.piece().ifPresent(pieces::add);
+          boolean done =
+              request.piece().filter(UploadPiece::last).isPresent() && existing.add(request.path());
+          return new UploadResult(
+              request.path(), done ? UploadState.UPLOADED : UploadState.PENDING);
+        });
   }
 
   private CliResult deploy(String volumes, String option) throws IOException {
@@ -66,11 +64,9 @@ final class RelativeBindMountTest extends ShopStackFixture {
     return pieces.stream()
         .flatMap(piece -> piece.entries().stream())
         .filter(entry -> entry.path().equals(path))
-        .map(
-            entry ->
-                new String(
-                    Base64.getDecoder().decode(entry.content().orElseThrow()),
-                    StandardCharsets.UTF_8))
+        .map(entry ->
+            new String(
+                Base64.getDecoder().decode(entry.content().orElseThrow()), StandardCharsets.UTF_8))
         .collect(Collectors.joining());
   }
 
@@ -197,13 +193,12 @@ final class RelativeBindMountTest extends ShopStackFixture {
     file("shop/html/index.html", "one");
     fixture
         .apiFixture()
-        .setUploadSink(
-            (_, request) -> {
-              if (request.piece().isPresent()) {
-                throw new IOException("no space left on device");
-              }
-              return new UploadResult(request.path(), UploadState.PENDING);
-            });
+        .setUploadSink((_, request) -> {
+          if (request.piece().isPresent()) {
+            throw new IOException("no space left on device");
+          }
+          return new UploadResult(request.path(), UploadState.PENDING);
+        });
 
     CliResult result = deploy("'./html:/h'", "--yes");
 

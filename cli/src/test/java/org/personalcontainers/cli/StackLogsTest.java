@@ -30,11 +30,10 @@ final class StackLogsTest extends ShopStackFixture {
   private void stubLogs(StackLogs.Line... lines) {
     fixture
         .apiFixture()
-        .setLogSource(
-            (node, target) -> {
-              requests.add(node.name() + " " + target);
-              return new StackLogs(List.of(lines), "1.0", List.of());
-            });
+        .setLogSource((node, target) -> {
+          requests.add(node.name() + " " + target);
+          return new StackLogs(List.of(lines), "1.0", List.of());
+        });
   }
 
   @Test
@@ -114,14 +113,13 @@ final class StackLogsTest extends ShopStackFixture {
         List.of(line("web", "pi2", "no database"), line("other", "pi2", "fine"));
     fixture
         .apiFixture()
-        .setLogSource(
-            (node, target) -> {
-              requests.add(node.name() + " " + target);
-              if (requests.size() == 1) {
-                throw new IOException("timed out");
-              }
-              return new StackLogs(requests.size() == 2 ? List.of() : lines, "1.0", List.of());
-            });
+        .setLogSource((node, target) -> {
+          requests.add(node.name() + " " + target);
+          if (requests.size() == 1) {
+            throw new IOException("timed out");
+          }
+          return new StackLogs(requests.size() == 2 ? List.of() : lines, "1.0", List.of());
+        });
     cluster.stopExecutingSteps();
     Thread swarm = Thread.startVirtualThread(this::rollBackNextDeployment);
     CliResult result = fixture.run("stack", "deploy", shop());

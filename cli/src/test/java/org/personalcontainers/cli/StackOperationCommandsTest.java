@@ -80,14 +80,13 @@ class StackOperationCommandsTest extends ShopStackFixture {
   private List<String> history() {
     byte[] json = run("stack history shop --output json").getBytes(StandardCharsets.UTF_8);
     return JsonCodec.of(StackHistory.class).read(json).revisions().stream()
-        .map(
-            revision ->
-                "%d %s %s %s"
-                    .formatted(
-                        revision.number(),
-                        revision.cause(),
-                        revision.images().get(WEB),
-                        revision.status()))
+        .map(revision ->
+            "%d %s %s %s"
+                .formatted(
+                    revision.number(),
+                    revision.cause(),
+                    revision.images().get(WEB),
+                    revision.status()))
         .toList();
   }
 

@@ -92,12 +92,11 @@ public final class CloudflareZone implements WritableZone {
         .stream()
         .findFirst()
         .map(match -> "zones/" + match.asObject().get("id").asString() + "/dns_records")
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "Cloudflare zone "
-                        + zone
-                        + " does not exist, or the API token has no access to it"));
+        .orElseThrow(() ->
+            new IOException(
+                "Cloudflare zone "
+                    + zone
+                    + " does not exist, or the API token has no access to it"));
   }
 
   private List<String> findRecordIds(String records, ChallengeRecord challenge)

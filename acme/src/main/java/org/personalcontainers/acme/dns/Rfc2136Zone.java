@@ -146,10 +146,9 @@ public final class Rfc2136Zone implements WritableZone {
         Optional.ofNullable(response.getTSIG())
             .filter(signature -> signature.getError() != Rcode.NOERROR)
             .map(signature -> code + ", " + Rcode.TSIGstring(signature.getError()));
-    return tsigError.orElseGet(
-        () ->
-            response.getRcode() == Rcode.NOTAUTH
-                ? code + "; the server is not authoritative for the zone, or does not have the key"
-                : code);
+    return tsigError.orElseGet(() ->
+        response.getRcode() == Rcode.NOTAUTH
+            ? code + "; the server is not authoritative for the zone, or does not have the key"
+            : code);
   }
 }

@@ -175,30 +175,30 @@ public final class AgentAotTraining {
 
     private static final String POOL =
         """
-      <peerStatus><peer>
-        <uuid>%s</uuid><hostname>localhost</hostname><connected>1</connected>
-      </peer></peerStatus>
-      """
+        <peerStatus><peer>
+          <uuid>%s</uuid><hostname>localhost</hostname><connected>1</connected>
+        </peer></peerStatus>
+        """
             .formatted(SELF);
 
     private static final String INFO =
         """
-      <volInfo><volumes><volume>
-        <name>dockerdir</name><id>00000000-0000-4000-8000-000000000002</id>
-        <status>1</status><replicaCount>1</replicaCount><arbiterCount>0</arbiterCount>
-        <bricks><brick><name>one:/brick</name><hostUuid>%s</hostUuid></brick></bricks>
-        <options><option><name>nfs.disable</name><value>on</value></option></options>
-      </volume></volumes></volInfo>
-      """
+        <volInfo><volumes><volume>
+          <name>dockerdir</name><id>00000000-0000-4000-8000-000000000002</id>
+          <status>1</status><replicaCount>1</replicaCount><arbiterCount>0</arbiterCount>
+          <bricks><brick><name>one:/brick</name><hostUuid>%s</hostUuid></brick></bricks>
+          <options><option><name>nfs.disable</name><value>on</value></option></options>
+        </volume></volumes></volInfo>
+        """
             .formatted(SELF);
 
     private static final String STATUS =
         """
-      <volStatus><volumes><volume>
-        <volName>dockerdir</volName>
-        <node><path>/brick</path><peerid>%s</peerid><status>1</status><pid>1</pid></node>
-      </volume></volumes></volStatus>
-      """
+        <volStatus><volumes><volume>
+          <volName>dockerdir</volName>
+          <node><path>/brick</path><peerid>%s</peerid><status>1</status><pid>1</pid></node>
+        </volume></volumes></volStatus>
+        """
             .formatted(SELF);
 
     /** Reads the pool and the volumes through the real parser. Throws if parsing fails. */

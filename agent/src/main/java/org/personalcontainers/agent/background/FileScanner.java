@@ -27,10 +27,9 @@ record FileScanner(Path source, List<String> excludes) {
   /** Passes each regular file and its size to the visitor. */
   void walk(ObjLongConsumer<Path> visitor) throws IOException {
     List<String> find = new ArrayList<>(List.of("find", source.toString()));
-    excludes.forEach(
-        path ->
-            find.addAll(
-                List.of("-path", Restic.literal(source.resolve(path).toString()), "-prune", "-o")));
+    excludes.forEach(path ->
+        find.addAll(
+            List.of("-path", Restic.literal(source.resolve(path).toString()), "-prune", "-o")));
     find.addAll(List.of("-type", "f", "-printf", "%s %p\\0"));
     read(
         find,
@@ -61,24 +60,22 @@ record FileScanner(Path source, List<String> excludes) {
                 Sandbox.reading(DataJobs.directoryOf(source))
                     .command(program.toArray(String[]::new)))
             .start();
-    Thread.startVirtualThread(
-        () -> {
-          try (PrintStream out =
-              new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8)) {
-            input.forEach(file -> out.print(file + "\0"));
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try (PrintStream out =
+          new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8)) {
+        input.forEach(file -> out.print(file + "\0"));
+      }
+    });
     CompletableFuture<Optional<String>> error = new CompletableFuture<>();
-    Thread.startVirtualThread(
-        () ->
-            error.completeAsync(
-                () ->
-                    process
-                        .errorReader(StandardCharsets.UTF_8)
-                        .lines()
-                        .filter(Restic.VANISHED.asPredicate().negate())
-                        .reduce((first, _) -> first),
-                Runnable::run));
+    Thread.startVirtualThread(() ->
+        error.completeAsync(
+            () ->
+                process
+                    .errorReader(StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(Restic.VANISHED.asPredicate().negate())
+                    .reduce((first, _) -> first),
+            Runnable::run));
     try (Scanner records =
         new Scanner(process.getInputStream(), StandardCharsets.UTF_8).useDelimiter("\0")) {
       records.forEachRemaining(consumer);

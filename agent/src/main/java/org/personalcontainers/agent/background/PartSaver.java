@@ -196,18 +196,17 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
     FileScanner scanner = new FileScanner(source, part.excludes());
     Map<Path, Long> candidates = new HashMap<>();
     AtomicLong total = new AtomicLong();
-    scanner.walk(
-        (file, size) -> {
-          total.addAndGet(size);
-          if (DATABASE_FILE.matcher(file.getFileName().toString()).matches()) {
-            warnings.add(
-                "%s has a database that was copied while it ran, and may not start; %s"
-                    .formatted(part.name(), STOP_REMEDY));
-          } else if (size > 0 && size % 512 == 0) {
-            // A database consists of whole pages, so that almost no other file has to be opened.
-            candidates.put(file, size);
-          }
-        });
+    scanner.walk((file, size) -> {
+      total.addAndGet(size);
+      if (DATABASE_FILE.matcher(file.getFileName().toString()).matches()) {
+        warnings.add(
+            "%s has a database that was copied while it ran, and may not start; %s"
+                .formatted(part.name(), STOP_REMEDY));
+      } else if (size > 0 && size % 512 == 0) {
+        // A database consists of whole pages, so that almost no other file has to be opened.
+        candidates.put(file, size);
+      }
+    });
     for (Path database : scanner.sqliteDatabases(candidates.keySet())) {
       copySqlite(source, database, candidates.getOrDefault(database, 0L));
     }
@@ -221,12 +220,11 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
   private void copySqlite(Path source, Path database, long size) throws IOException {
     DataLocation location = part.location().orElseThrow();
     if (data.containers("com.docker.stack.namespace=" + job.stack().orElseThrow()).stream()
-            .noneMatch(
-                container ->
-                    container
-                        .path("Mounts")
-                        .valueStream()
-                        .anyMatch(mount -> data.uses(mount, location)))
+            .noneMatch(container ->
+                container
+                    .path("Mounts")
+                    .valueStream()
+                    .anyMatch(mount -> data.uses(mount, location)))
         && location instanceof DataLocation.Shared) {
       throw new IOException(
           "the service has left this node, and SQLite can be copied only on its node");
@@ -290,15 +288,14 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
     List<Path> settings = new ArrayList<>();
     if (source.isPresent()) {
       new FileScanner(source.get(), part.excludes())
-          .walk(
-              (file, size) -> {
-                files++;
-                bytes += size;
-                if (size < MAX_SETTINGS_BYTES
-                    && DATABASE_SETTINGS.matcher(file.getFileName().toString()).matches()) {
-                  settings.add(file);
-                }
-              });
+          .walk((file, size) -> {
+            files++;
+            bytes += size;
+            if (size < MAX_SETTINGS_BYTES
+                && DATABASE_SETTINGS.matcher(file.getFileName().toString()).matches()) {
+              settings.add(file);
+            }
+          });
     }
     long limit = MIN_DUMP_LIMIT + DUMP_FACTOR * databaseBytes(container, source);
     String tooLarge =

@@ -83,10 +83,9 @@ record PowerJobs(JobContext context) {
 
   private static List<String> volumeMounts() throws IOException {
     return MountTable.parse(KernelFile.read(Path.of("/proc/1/mountinfo")).text()).visible().stream()
-        .filter(
-            it ->
-                it.type().equals(MountTable.GLUSTER)
-                    || it.point().startsWith(BlockVolumeName.MOUNT_ROOT + "/"))
+        .filter(it ->
+            it.type().equals(MountTable.GLUSTER)
+                || it.point().startsWith(BlockVolumeName.MOUNT_ROOT + "/"))
         .map(MountTable.MountEntry::point)
         .toList();
   }

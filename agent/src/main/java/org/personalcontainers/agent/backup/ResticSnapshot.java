@@ -139,10 +139,8 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
             .collect(Collectors.groupingBy(ResticSnapshot::run, Collectors.counting()));
     return all.stream()
         .filter(it -> it.isManifest() && it.isSignedBy(key))
-        .filter(
-            it ->
-                counts.getOrDefault(it.run(), 0L)
-                    >= Long.parseLong(it.tags.getOrDefault("parts", "0")))
+        .filter(it ->
+            counts.getOrDefault(it.run(), 0L) >= Long.parseLong(it.tags.getOrDefault("parts", "0")))
         .sorted(
             Comparator.comparing((ResticSnapshot it) -> !Schedule.isInFuture(it.time, now))
                 .thenComparing(ResticSnapshot::time)
@@ -193,10 +191,9 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
         Stream.concat(
                 manifests.stream().filter(it -> kept.contains(it.toBackup().id())),
                 own.stream()
-                    .filter(
-                        it ->
-                            it.isManifest()
-                                && (!it.isSignedBy(key) || Schedule.isInFuture(it.time, now))))
+                    .filter(it ->
+                        it.isManifest()
+                            && (!it.isSignedBy(key) || Schedule.isInFuture(it.time, now))))
             .map(ResticSnapshot::run)
             .collect(Collectors.toSet());
     return own.stream()
@@ -217,10 +214,9 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
         ofStack.getFirst().stack().map(policy.revisions()::get).orElse(List.of());
     List<BackupList.Item> beforeUpdates =
         usable.stream()
-            .filter(
-                it ->
-                    it.reason() == BackupAction.Reason.UPDATE
-                        && it.revision().filter(revisions::contains).isPresent())
+            .filter(it ->
+                it.reason() == BackupAction.Reason.UPDATE
+                    && it.revision().filter(revisions::contains).isPresent())
             .toList();
     Function<BackupList.Item, LocalDate> day =
         it -> LocalDate.ofInstant(it.time(), policy.zone().id());

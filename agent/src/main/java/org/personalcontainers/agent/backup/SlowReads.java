@@ -63,19 +63,18 @@ final class SlowReads {
 
   private Read start(Object key, Duration lifetime, Callable<?> read) {
     Read result = new Read();
-    Thread.startVirtualThread(
-        () -> {
-          running.acquireUninterruptibly();
-          try {
-            result.complete(read.call());
-          } catch (Exception e) {
-            result.completeExceptionally(e);
-          } finally {
-            running.release();
-          }
-          CompletableFuture.delayedExecutor(lifetime.toMillis(), TimeUnit.MILLISECONDS)
-              .execute(() -> reads.remove(key, result));
-        });
+    Thread.startVirtualThread(() -> {
+      running.acquireUninterruptibly();
+      try {
+        result.complete(read.call());
+      } catch (Exception e) {
+        result.completeExceptionally(e);
+      } finally {
+        running.release();
+      }
+      CompletableFuture.delayedExecutor(lifetime.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(() -> reads.remove(key, result));
+    });
     return result;
   }
 }

@@ -70,26 +70,26 @@ final class BrickFirewall {
    */
   private static String table(BrickFence fence) {
     return """
-      table inet %s {
-        set allowed { type ipv4_addr; elements = { %s } }
-        set refused { type inet_service; timeout 5s; }
-        chain input {
-          type filter hook input priority filter - 10; policy accept;
-          iif "lo" accept
-          ip saddr @allowed accept
-          tcp dport %d-%d reject with tcp reset
-        }
-        chain output {
-          type filter hook output priority filter - 10; policy accept;
-          oif "lo" accept
-          ip daddr @allowed accept
-          tcp flags & rst == rst accept
-          tcp sport %3$d-%4$d reject with tcp reset
-          tcp dport %3$d-%4$d reject with tcp reset
-          tcp flags & (syn | ack) == syn tcp dport @refused reject with tcp reset
-        }
+    table inet %s {
+      set allowed { type ipv4_addr; elements = { %s } }
+      set refused { type inet_service; timeout 5s; }
+      chain input {
+        type filter hook input priority filter - 10; policy accept;
+        iif "lo" accept
+        ip saddr @allowed accept
+        tcp dport %d-%d reject with tcp reset
       }
-      """
+      chain output {
+        type filter hook output priority filter - 10; policy accept;
+        oif "lo" accept
+        ip daddr @allowed accept
+        tcp flags & rst == rst accept
+        tcp sport %3$d-%4$d reject with tcp reset
+        tcp dport %3$d-%4$d reject with tcp reset
+        tcp flags & (syn | ack) == syn tcp dport @refused reject with tcp reset
+      }
+    }
+    """
         .formatted(TABLE, String.join(", ", allowed(fence)), FIRST_PORT, LAST_PORT);
   }
 

@@ -118,10 +118,9 @@ public final class LoopDevices implements BlockDevices {
       SortedMap<BlockVolumeName, BlockStatus.Device> devices = new TreeMap<>();
       synchronized (lock) {
         state = state();
-        attaching.forEach(
-            (volume, generation) ->
-                devices.put(
-                    volume, new BlockStatus.Device(generation, BlockStatus.State.ATTACHING, 0, 0)));
+        attaching.forEach((volume, generation) ->
+            devices.put(
+                volume, new BlockStatus.Device(generation, BlockStatus.State.ATTACHING, 0, 0)));
         for (String name : files.list(RECORDS)) {
           if (!name.startsWith(".") && !devices.containsKey(new BlockVolumeName(name))) {
             BlockVolumeName volume = new BlockVolumeName(name);
@@ -188,31 +187,30 @@ public final class LoopDevices implements BlockDevices {
       Optional<Long> createBytes,
       DirtyShards dirty,
       Optional<HostPath> savedShards) {
-    return attempt(
-        () -> {
-          synchronized (lock) {
-            Optional<LoopRecord> existing = record(volume);
-            if (existing.isPresent()
-                && existing.get().generation() == generation
-                && isWritable(volume, existing.get())) {
-              return new DaemonResult.Done();
-            }
-            if (generation <= state().closedGeneration()
-                || existing.isPresent()
-                || attaching.containsKey(volume)) {
-              return new DaemonResult.Outdated(
-                  "volume " + volume + " was detached from this node, or has a device");
-            }
-            attaching.put(volume, generation);
-          }
-          try {
-            return attachImage(volume, generation, createBytes, dirty, savedShards);
-          } finally {
-            synchronized (lock) {
-              attaching.remove(volume);
-            }
-          }
-        });
+    return attempt(() -> {
+      synchronized (lock) {
+        Optional<LoopRecord> existing = record(volume);
+        if (existing.isPresent()
+            && existing.get().generation() == generation
+            && isWritable(volume, existing.get())) {
+          return new DaemonResult.Done();
+        }
+        if (generation <= state().closedGeneration()
+            || existing.isPresent()
+            || attaching.containsKey(volume)) {
+          return new DaemonResult.Outdated(
+              "volume " + volume + " was detached from this node, or has a device");
+        }
+        attaching.put(volume, generation);
+      }
+      try {
+        return attachImage(volume, generation, createBytes, dirty, savedShards);
+      } finally {
+        synchronized (lock) {
+          attaching.remove(volume);
+        }
+      }
+    });
   }
 
   /** Ends the volume's Gluster client and device again, unless the volume is mounted. */
@@ -387,25 +385,24 @@ public final class LoopDevices implements BlockDevices {
 
   @Override
   public DaemonResult detach(Optional<BlockVolumeName> volume, long generation) {
-    return attempt(
-        () -> {
-          Optional<LoopRecord> record;
-          synchronized (lock) {
-            BlockState state = state();
-            if (generation > state.closedGeneration()) {
-              save(new BlockState(generation, state.fence()));
-            }
-            if (volume.filter(attaching::containsKey).isPresent()) {
-              return new DaemonResult.Busy("the volume is being attached");
-            }
-            record = volume.isEmpty() ? Optional.empty() : record(volume.get());
-          }
-          if (volume.isPresent()
-              && record.filter(found -> found.generation() <= generation).isPresent()) {
-            tearDown(volume.get(), record.orElseThrow(), !stopContainers(volume.get()));
-          }
-          return new DaemonResult.Done();
-        });
+    return attempt(() -> {
+      Optional<LoopRecord> record;
+      synchronized (lock) {
+        BlockState state = state();
+        if (generation > state.closedGeneration()) {
+          save(new BlockState(generation, state.fence()));
+        }
+        if (volume.filter(attaching::containsKey).isPresent()) {
+          return new DaemonResult.Busy("the volume is being attached");
+        }
+        record = volume.isEmpty() ? Optional.empty() : record(volume.get());
+      }
+      if (volume.isPresent()
+          && record.filter(found -> found.generation() <= generation).isPresent()) {
+        tearDown(volume.get(), record.orElseThrow(), !stopContainers(volume.get()));
+      }
+      return new DaemonResult.Done();
+    });
   }
 
   /** Returns whether Docker responded. */
@@ -447,31 +444,30 @@ public final class LoopDevices implements BlockDevices {
 
   @Override
   public DaemonResult grow(BlockVolumeName volume, long generation, long sizeBytes) {
-    return attempt(
-        () -> {
-          Optional<LoopRecord> record =
-              record(volume).filter(found -> found.generation() == generation);
-          if (record.isEmpty() || !isWritable(volume, record.get())) {
-            return new DaemonResult.Outdated("volume " + volume + " is not mounted on this node");
-          }
-          long size =
-              fileSystem(record.get())
-                  .sizeBytes()
-                  .orElseThrow(() -> new IOException("cannot read the size of volume " + volume));
-          if (size < sizeBytes) {
-            DaemonResult extended = image(volume).extend(size, sizeBytes);
-            if (!(extended instanceof DaemonResult.Done)) {
-              return extended;
-            }
-            if (!resizesMountedVolumes()) {
-              return attachAgain(volume, record.get());
-            }
-            device(record.get()).updateSize();
-            fileSystem(record.get()).grow();
-          }
-          recordMounted(volume, record.get(), record.get().errors());
-          return new DaemonResult.Done();
-        });
+    return attempt(() -> {
+      Optional<LoopRecord> record =
+          record(volume).filter(found -> found.generation() == generation);
+      if (record.isEmpty() || !isWritable(volume, record.get())) {
+        return new DaemonResult.Outdated("volume " + volume + " is not mounted on this node");
+      }
+      long size =
+          fileSystem(record.get())
+              .sizeBytes()
+              .orElseThrow(() -> new IOException("cannot read the size of volume " + volume));
+      if (size < sizeBytes) {
+        DaemonResult extended = image(volume).extend(size, sizeBytes);
+        if (!(extended instanceof DaemonResult.Done)) {
+          return extended;
+        }
+        if (!resizesMountedVolumes()) {
+          return attachAgain(volume, record.get());
+        }
+        device(record.get()).updateSize();
+        fileSystem(record.get()).grow();
+      }
+      recordMounted(volume, record.get(), record.get().errors());
+      return new DaemonResult.Done();
+    });
   }
 
   /** The volume counts as attaching meanwhile, so that the leader does not take it away. */
@@ -500,21 +496,20 @@ public final class LoopDevices implements BlockDevices {
   /** The fence is reported only after it is saved, loaded, and has ended the connections. */
   @Override
   public DaemonResult fence(BrickFence fence) {
-    return attempt(
-        () -> {
-          if (fence.generation() < state().fence().generation()) {
-            return new DaemonResult.Outdated("this node has a newer fence");
-          }
-          firewall.write(fence);
-          fenceLoaded.invalidate();
-          if (!fence.nodes().isEmpty() && !firewall.disconnect(fence)) {
-            return new DaemonResult.Busy("a fenced node is still connected to the brick");
-          }
-          synchronized (lock) {
-            save(new BlockState(state().closedGeneration(), fence));
-          }
-          return new DaemonResult.Done();
-        });
+    return attempt(() -> {
+      if (fence.generation() < state().fence().generation()) {
+        return new DaemonResult.Outdated("this node has a newer fence");
+      }
+      firewall.write(fence);
+      fenceLoaded.invalidate();
+      if (!fence.nodes().isEmpty() && !firewall.disconnect(fence)) {
+        return new DaemonResult.Busy("a fenced node is still connected to the brick");
+      }
+      synchronized (lock) {
+        save(new BlockState(state().closedGeneration(), fence));
+      }
+      return new DaemonResult.Done();
+    });
   }
 
   private BlockState state() throws IOException {

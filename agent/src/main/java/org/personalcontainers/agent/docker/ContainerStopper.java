@@ -74,11 +74,10 @@ public final class ContainerStopper {
     DockerApiClient patient = api.withTimeout(MAX_GRACE_PERIOD.plus(TIMEOUT));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Container container : containers) {
-        threads.execute(
-            () ->
-                patient.post(
-                    "/containers/" + container.id() + "/stop" + gracePeriod(container),
-                    DockerApiClient.JSON.createObjectNode()));
+        threads.execute(() ->
+            patient.post(
+                "/containers/" + container.id() + "/stop" + gracePeriod(container),
+                DockerApiClient.JSON.createObjectNode()));
       }
     }
   }

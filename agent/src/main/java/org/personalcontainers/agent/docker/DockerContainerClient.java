@@ -50,14 +50,13 @@ public final class DockerContainerClient implements LocalContainers {
   @Override
   public Optional<String> apply(Operation operation, String container) {
     DockerApiResponse response =
-        api.run(
-            docker -> {
-              switch (operation) {
-                case KILL -> docker.killContainerCmd(container).exec();
-                case RESTART -> docker.restartContainerCmd(container).exec();
-                case START -> docker.startContainerCmd(container).exec();
-              }
-            });
+        api.run(docker -> {
+          switch (operation) {
+            case KILL -> docker.killContainerCmd(container).exec();
+            case RESTART -> docker.restartContainerCmd(container).exec();
+            case START -> docker.startContainerCmd(container).exec();
+          }
+        });
     return switch (response) {
       case DockerApiResponse.Ok _ -> Optional.empty();
       case DockerApiResponse.Failed(int status, _) when status == NOT_MODIFIED -> Optional.empty();

@@ -165,10 +165,9 @@ public final class DockerEngine implements DockerDaemon {
 
   @Override
   public Fact<SwarmMembership> membership() {
-    return infoCache.unlessChanging(
-        () ->
-            raftPanicDetector.orDetectPanic(
-                DockerResults.toFact(infoCache.get(), "/info", this::readInfo)));
+    return infoCache.unlessChanging(() ->
+        raftPanicDetector.orDetectPanic(
+            DockerResults.toFact(infoCache.get(), "/info", this::readInfo)));
   }
 
   private Fact<SwarmMembership> readInfo(JsonNode info) {
@@ -217,9 +216,8 @@ public final class DockerEngine implements DockerDaemon {
 
   @Override
   public Fact<SortedMap<NetworkName, MacvlanNodeConfig>> ranges() {
-    return infoCache.unlessChanging(
-        () ->
-            getAndParse("/networks", networks -> Fact.known(DockerNetworkMapper.ranges(networks))));
+    return infoCache.unlessChanging(() ->
+        getAndParse("/networks", networks -> Fact.known(DockerNetworkMapper.ranges(networks))));
   }
 
   @Override
@@ -253,12 +251,9 @@ public final class DockerEngine implements DockerDaemon {
             .put("SubnetSize", SUBNET_SIZE);
     request.putArray("DefaultAddrPool").add(pool.toString());
     SwarmSettingsUpdater.setCertificateLifetime(request.withObject("/Spec"));
-    return infoCache.runChange(
-        () ->
-            initTracker.init(
-                () ->
-                    DockerResults.from(
-                        api.withTimeout(MEMBERSHIP_TIMEOUT).post("/swarm/init", request))));
+    return infoCache.runChange(() ->
+        initTracker.init(() ->
+            DockerResults.from(api.withTimeout(MEMBERSHIP_TIMEOUT).post("/swarm/init", request))));
   }
 
   @Override
@@ -272,18 +267,16 @@ public final class DockerEngine implements DockerDaemon {
                 .withRemoteAddrs(List.of(withPort(remote)))
                 .withJoinToken(token.value())
                 .exec();
-    return infoCache.runChange(
-        () -> {
-          DaemonResult result =
-              initTracker.join(
-                  () -> DockerResults.from(api.withTimeout(MEMBERSHIP_TIMEOUT).run(join)));
-          if (result instanceof DaemonResult.Done) {
-            // A new swarm manager needs a second for its first response. No observation should wait
-            // for that.
-            api.get("/swarm");
-          }
-          return result;
-        });
+    return infoCache.runChange(() -> {
+      DaemonResult result =
+          initTracker.join(() -> DockerResults.from(api.withTimeout(MEMBERSHIP_TIMEOUT).run(join)));
+      if (result instanceof DaemonResult.Done) {
+        // A new swarm manager needs a second for its first response. No observation should wait
+        // for that.
+        api.get("/swarm");
+      }
+      return result;
+    });
   }
 
   private static String withPort(IpAddress address) {
@@ -292,10 +285,9 @@ public final class DockerEngine implements DockerDaemon {
 
   @Override
   public DaemonResult forceNewCluster(IpAddress advertise) {
-    return infoCache.runChange(
-        () ->
-            new SwarmQuorumRecovery(api.withTimeout(MEMBERSHIP_TIMEOUT))
-                .force(LISTEN_ADDRESS, advertise));
+    return infoCache.runChange(() ->
+        new SwarmQuorumRecovery(api.withTimeout(MEMBERSHIP_TIMEOUT))
+            .force(LISTEN_ADDRESS, advertise));
   }
 
   @Override

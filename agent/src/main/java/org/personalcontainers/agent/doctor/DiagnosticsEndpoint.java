@@ -179,13 +179,12 @@ public final class DiagnosticsEndpoint {
               Optional.of("no response within " + timeout.toSeconds() + "s"),
               timeout.toMillis(),
               TimeUnit.MILLISECONDS)
-          .thenApply(
-              error ->
-                  error.isEmpty()
-                      ? check.passed("A file in " + mount + " can be written and read.")
-                      : check.failed(
-                          "Cannot write and read a file in " + mount + ": " + error.get() + ".",
-                          "Check the free space, and that most bricks are online: pcctl volume ls"));
+          .thenApply(error ->
+              error.isEmpty()
+                  ? check.passed("A file in " + mount + " can be written and read.")
+                  : check.failed(
+                      "Cannot write and read a file in " + mount + ": " + error.get() + ".",
+                      "Check the free space, and that most bricks are online: pcctl volume ls"));
     }
 
     private Optional<String> findError(HostPath mount) {

@@ -39,17 +39,15 @@ record HardwareChecks(NodeName node, Path root) {
     Fact<List<HostPath>> bricks =
         status
             .pool()
-            .flatMap(
-                pool ->
-                    status
-                        .volumes()
-                        .map(
-                            volumes ->
-                                volumes.values().stream()
-                                    .flatMap(it -> it.bricks().stream())
-                                    .filter(it -> it.host().equals(pool.self()))
-                                    .map(Brick::path)
-                                    .toList()));
+            .flatMap(pool ->
+                status
+                    .volumes()
+                    .map(volumes ->
+                        volumes.values().stream()
+                            .flatMap(it -> it.bricks().stream())
+                            .filter(it -> it.host().equals(pool.self()))
+                            .map(Brick::path)
+                            .toList()));
     return DiagnosticCheck.on(node, "sd-card").given(bricks, this::sdCard);
   }
 

@@ -47,11 +47,9 @@ public record SupportFilesEndpoint(CommandRunner runner) {
   public SupportFiles collect() {
     SecretRedactor redactor = new SecretRedactor(List.of());
     Map<String, CompletableFuture<String>> outputs = new TreeMap<>();
-    COMMANDS.forEach(
-        (name, command) ->
-            outputs.put(
-                name,
-                CompletableFuture.supplyAsync(() -> run(command), Thread::startVirtualThread)));
+    COMMANDS.forEach((name, command) ->
+        outputs.put(
+            name, CompletableFuture.supplyAsync(() -> run(command), Thread::startVirtualThread)));
     SortedMap<String, String> files = new TreeMap<>();
     outputs.forEach((name, output) -> files.put(name, redactor.redact(output.join())));
     return new SupportFiles(files);

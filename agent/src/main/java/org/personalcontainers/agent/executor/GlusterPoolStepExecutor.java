@@ -188,10 +188,8 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     Optional<PeerId> id = formerPeers.map(peers -> peers.get(location.node()));
     return volume.bricks().stream()
         .filter(brick -> brick.path().equals(location.path()))
-        .filter(
-            brick ->
-                id.map(brick.host()::equals)
-                    .orElseGet(() -> isOnNode(brick, location.node(), pool)))
+        .filter(brick ->
+            id.map(brick.host()::equals).orElseGet(() -> isOnNode(brick, location.node(), pool)))
         .findFirst();
   }
 
@@ -390,11 +388,10 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     Map<NodeName, String> hosts = new HashMap<>();
     for (BrickLocation location : step.bricks()) {
       brickAt(volume, location, pool, step.formerPeers())
-          .ifPresent(
-              brick -> {
-                remaining.remove(brick);
-                hosts.put(location.node(), hostOf(brick, pool));
-              });
+          .ifPresent(brick -> {
+            remaining.remove(brick);
+            hosts.put(location.node(), hostOf(brick, pool));
+          });
     }
     int present = volume.bricks().size() - remaining.size();
     if (present == 0 && volume.bricks().size() == step.replicas()) {

@@ -37,10 +37,9 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
             payload
                 .stack()
                 .map(stack -> deploy(step, stack, swarm))
-                .orElseGet(
-                    () ->
-                        StepResults.retry(
-                            "the step request did not include the stack's compose file")));
+                .orElseGet(() ->
+                    StepResults.retry(
+                        "the step request did not include the stack's compose file")));
   }
 
   private StepResult deploy(SwarmStep.DeployStack step, RenderedStack stack, SwarmStatus swarm) {
@@ -70,11 +69,10 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
         ? Fact.known(stack)
         : host.mounts()
             .map(mounts -> BindMountPaths.servicesUsing(localMountPoints(mounts), stack))
-            .flatMap(
-                services ->
-                    services.isEmpty()
-                        ? Fact.known(stack)
-                        : docker.pinToLocalData(name, stack, services));
+            .flatMap(services ->
+                services.isEmpty()
+                    ? Fact.known(stack)
+                    : docker.pinToLocalData(name, stack, services));
   }
 
   private static Set<HostPath> localMountPoints(SortedMap<HostPath, MountStatus> mounts) {
@@ -141,9 +139,8 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
     /** Returns the services that bind-mount a path within one of the mount points. */
     static SortedSet<ServiceName> servicesUsing(Set<HostPath> mountPoints, RenderedStack stack) {
       return ComposeYaml.services(stack)
-          .filter(
-              service ->
-                  paths(service).anyMatch(path -> mountPoints.stream().anyMatch(path::isWithin)))
+          .filter(service ->
+              paths(service).anyMatch(path -> mountPoints.stream().anyMatch(path::isWithin)))
           .map(ComposeService::name)
           .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -264,12 +264,11 @@ public final class MountedFileEndpoints {
     Thread.ofPlatform()
         .name("file-upload")
         .daemon()
-        .start(
-            () -> {
-              try (slot) {
-                upload.run();
-              }
-            });
+        .start(() -> {
+          try (slot) {
+            upload.run();
+          }
+        });
     return NoBody.INSTANCE;
   }
 

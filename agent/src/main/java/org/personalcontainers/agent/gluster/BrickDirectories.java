@@ -97,12 +97,11 @@ public final class BrickDirectories {
       SortedMap<VolumeName, List<HostPath>> roots = allRoots();
       new AdoptedBricks(files)
           .find()
-          .forEach(
-              (volume, brick) ->
-                  roots.merge(
-                      volume,
-                      List.of(brick),
-                      (own, added) -> Stream.concat(own.stream(), added.stream()).toList()));
+          .forEach((volume, brick) ->
+              roots.merge(
+                  volume,
+                  List.of(brick),
+                  (own, added) -> Stream.concat(own.stream(), added.stream()).toList()));
       return roots;
     } catch (IOException | UncheckedIOException e) {
       // A failing disk hides only the roots that were not recorded on this system.
@@ -293,10 +292,8 @@ public final class BrickDirectories {
           if (!name.replaceFirst("[0-9]+$", "").endsWith("-" + volume + "-brick.")
               && !name.endsWith(".tmp")) {
             localPath(directory + name)
-                .ifPresent(
-                    path ->
-                        BrickDirectories.volume(volume)
-                            .ifPresent(valid -> bricks.put(valid, path)));
+                .ifPresent(path ->
+                    BrickDirectories.volume(volume).ifPresent(valid -> bricks.put(valid, path)));
           }
         }
       }

@@ -96,10 +96,9 @@ public final class GlusterTlsConfigurer {
   private Optional<StorageTlsStatus.Certificate> status(
       X509Certificate certificate, SortedSet<String> trusted) {
     return StorageCa.commonName(certificate)
-        .map(
-            name ->
-                new StorageTlsStatus.Certificate(
-                    name, trusted, expiry(certificate), isRenewalDue(certificate)));
+        .map(name ->
+            new StorageTlsStatus.Certificate(
+                name, trusted, expiry(certificate), isRenewalDue(certificate)));
   }
 
   /** Parsing verifies a signature, so it is repeated only when a file has changed. */

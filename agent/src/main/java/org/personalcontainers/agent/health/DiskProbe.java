@@ -71,12 +71,11 @@ final class DiskProbe {
     for (String directory : List.of(dockerDataRoot(), CONTAINERD)) {
       find(directory, mounts, byDevice).ifPresent(disk -> disk.docker = true);
     }
-    brickRoots.forEach(
-        (volume, directories) ->
-            directories.stream()
-                .flatMap(directory -> find(directory.value(), mounts, byDevice).stream())
-                .distinct()
-                .forEach(disk -> disk.volumes.add(volume)));
+    brickRoots.forEach((volume, directories) ->
+        directories.stream()
+            .flatMap(directory -> find(directory.value(), mounts, byDevice).stream())
+            .distinct()
+            .forEach(disk -> disk.volumes.add(volume)));
     if (nanoClock.getAsLong() - nextInodeCount >= 0) {
       countInodes(byDevice.values().stream().map(disk -> disk.directory.getPath()).toList());
     }
@@ -101,10 +100,8 @@ final class DiskProbe {
       Path real = root.resolve(directory.substring(1)).toRealPath();
       return mounts
           .containing("/" + root.toRealPath().relativize(real))
-          .map(
-              mount ->
-                  byDevice.computeIfAbsent(
-                      mount.device(), _ -> new Contents(mount, real.toFile())));
+          .map(mount ->
+              byDevice.computeIfAbsent(mount.device(), _ -> new Contents(mount, real.toFile())));
     } catch (IOException e) {
       return Optional.empty();
     }

@@ -138,15 +138,14 @@ record OverlayDiagnostics(
     SortedMap<Delivery, List<String>> nodes = new TreeMap<>();
     target
         .tasks()
-        .forEach(
-            (node, tasks) -> {
-              Delivery best =
-                  tasks.stream()
-                      .map(task -> Delivery.valueOf(values.getOrDefault(task.address(), "NONE")))
-                      .max(Comparator.naturalOrder())
-                      .orElseThrow();
-              nodes.computeIfAbsent(best, _ -> new ArrayList<>()).add(node);
-            });
+        .forEach((node, tasks) -> {
+          Delivery best =
+              tasks.stream()
+                  .map(task -> Delivery.valueOf(values.getOrDefault(task.address(), "NONE")))
+                  .max(Comparator.naturalOrder())
+                  .orElseThrow();
+          nodes.computeIfAbsent(best, _ -> new ArrayList<>()).add(node);
+        });
     List<DiagnosticResult> results = new ArrayList<>();
     String mtu = values.getOrDefault("mtu", "?");
     nodes.forEach((delivery, names) -> results.add(packets(target, delivery, names, mtu)));

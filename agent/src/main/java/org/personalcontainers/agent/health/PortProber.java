@@ -53,14 +53,13 @@ final class PortProber {
       boolean agentStopped = listening.isEmpty() && tcp.get(ClusterPort.AGENT) == TcpResult.REFUSED;
       List<ClusterPort> open = new ArrayList<>();
       List<ClusterPort> blocked = new ArrayList<>();
-      tcp.forEach(
-          (port, result) -> {
-            if (result == TcpResult.OPEN) {
-              open.add(port);
-            } else if (result == TcpResult.NO_RESPONSE || listening.isPresent()) {
-              blocked.add(port);
-            }
-          });
+      tcp.forEach((port, result) -> {
+        if (result == TcpResult.OPEN) {
+          open.add(port);
+        } else if (result == TcpResult.NO_RESPONSE || listening.isPresent()) {
+          blocked.add(port);
+        }
+      });
       if (!agentStopped) {
         udp.forEach((port, reply) -> (reply.isPresent() ? open : blocked).add(port));
       }

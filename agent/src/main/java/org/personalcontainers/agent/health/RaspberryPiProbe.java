@@ -43,11 +43,10 @@ final class RaspberryPiProbe {
   /** The numbers of hwmon devices depend on the order in which their drivers were loaded. */
   private Optional<Path> findAlarm() throws IOException {
     return KernelFile.list(root.resolve("sys/class/hwmon"), "hwmon*").stream()
-        .filter(
-            device ->
-                KernelFile.tryRead(device.resolve("name"))
-                    .filter(name -> name.text().strip().equals("rpi_volt"))
-                    .isPresent())
+        .filter(device ->
+            KernelFile.tryRead(device.resolve("name"))
+                .filter(name -> name.text().strip().equals("rpi_volt"))
+                .isPresent())
         .map(device -> device.resolve("in0_lcrit_alarm"))
         .findFirst();
   }

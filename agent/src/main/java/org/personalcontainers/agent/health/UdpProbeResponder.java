@@ -60,18 +60,18 @@ final class UdpProbeResponder implements AutoCloseable {
   String rules() {
     return DELETE_TABLE
         + """
-      table inet personal_containers_probe {
-        chain input {
-          type filter hook input priority 10000; policy accept;
-          udp dport { 4789, 7946 } @th,64,64 %1$#x udp dport set %2$d
+        table inet personal_containers_probe {
+          chain input {
+            type filter hook input priority 10000; policy accept;
+            udp dport { 4789, 7946 } @th,64,64 %1$#x udp dport set %2$d
+          }
+          chain output {
+            type filter hook output priority raw; policy accept;
+            udp sport %2$d @th,64,64 %1$#x @th,128,16 4789 udp sport set 4789
+            udp sport %2$d @th,64,64 %1$#x @th,128,16 7946 udp sport set 7946
+          }
         }
-        chain output {
-          type filter hook output priority raw; policy accept;
-          udp sport %2$d @th,64,64 %1$#x @th,128,16 4789 udp sport set 4789
-          udp sport %2$d @th,64,64 %1$#x @th,128,16 7946 udp sport set 7946
-        }
-      }
-      """
+        """
             .formatted(MARKER, socket.getLocalPort());
   }
 

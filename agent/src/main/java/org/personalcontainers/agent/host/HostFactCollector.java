@@ -70,15 +70,14 @@ public final class HostFactCollector {
     }
     return output("ss", "-Htn", "state", "established", "sport", "=", ":24007")
         .ifKnown()
-        .map(
-            text ->
-                REMOTE_ADDRESS
-                    .matcher(text)
-                    .results()
-                    .map(line -> line.group(1))
-                    .filter(address -> !address.startsWith("127."))
-                    .map(IpAddress::new)
-                    .collect(Collectors.toCollection(TreeSet::new)));
+        .map(text ->
+            REMOTE_ADDRESS
+                .matcher(text)
+                .results()
+                .map(line -> line.group(1))
+                .filter(address -> !address.startsWith("127."))
+                .map(IpAddress::new)
+                .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   public HostFacts collect() {

@@ -134,10 +134,9 @@ public final class LinuxHost implements HostSystem {
             MACHINE_CACHE_TTL,
             System::nanoTime,
             () ->
-                toFact(
-                    () ->
-                        inspector.observe(
-                            bricks.roots().values().stream().flatMap(List::stream).toList())));
+                toFact(() ->
+                    inspector.observe(
+                        bricks.roots().values().stream().flatMap(List::stream).toList())));
     this.glusterdFact =
         new CachedFact<>(cacheTtl, System::nanoTime, () -> toFact(glusterd::observe));
   }
@@ -172,11 +171,10 @@ public final class LinuxHost implements HostSystem {
   }
 
   private static DaemonResult apply(Update update) {
-    return attempt(
-        () -> {
-          update.run();
-          return new DaemonResult.Done();
-        });
+    return attempt(() -> {
+      update.run();
+      return new DaemonResult.Done();
+    });
   }
 
   private static DaemonResult apply(CachedFact<?> fact, Update update) {
@@ -190,28 +188,26 @@ public final class LinuxHost implements HostSystem {
   public Fact<HostStatus> status() {
     return firewallFact
         .get()
-        .flatMap(
-            allowedNodes ->
-                glusterdFact.get().flatMap(unitState -> readStatus(allowedNodes, unitState)));
+        .flatMap(allowedNodes ->
+            glusterdFact.get().flatMap(unitState -> readStatus(allowedNodes, unitState)));
   }
 
   private Fact<HostStatus> readStatus(
       Optional<SortedSet<IpAddress>> allowedNodes, HostStatus.GlusterdUnit glusterdUnit) {
-    return toFact(
-        () ->
-            new HostStatus(
-                hosts.read(),
-                allowedNodes,
-                glusterdUnit,
-                group.observe(),
-                Optional.of(shares.observe()),
-                toFact(mounts::missingBootMounts),
-                ingress.observe(),
-                internalIngress.observe(),
-                Optional.of(macvlan.observe()),
-                Optional.of(glusterTls.observe()),
-                keepalived.observe(),
-                toFact(access::observe).ifKnown()));
+    return toFact(() ->
+        new HostStatus(
+            hosts.read(),
+            allowedNodes,
+            glusterdUnit,
+            group.observe(),
+            Optional.of(shares.observe()),
+            toFact(mounts::missingBootMounts),
+            ingress.observe(),
+            internalIngress.observe(),
+            Optional.of(macvlan.observe()),
+            Optional.of(glusterTls.observe()),
+            keepalived.observe(),
+            toFact(access::observe).ifKnown()));
   }
 
   /** Returns the nodes in the hosts file. Cheap while the file is unchanged. */
@@ -261,14 +257,13 @@ public final class LinuxHost implements HostSystem {
 
   @Override
   public DaemonResult writeHosts(SortedMap<NodeName, IpAddress> entries) {
-    return apply(
-        () -> {
-          // Comes first, because the step is not repeated once the hosts file is correct.
-          cloudInit.update(entries);
-          hosts.write(entries);
-          // The mount units contain this node's address.
-          mounts.refreshUnits();
-        });
+    return apply(() -> {
+      // Comes first, because the step is not repeated once the hosts file is correct.
+      cloudInit.update(entries);
+      hosts.write(entries);
+      // The mount units contain this node's address.
+      mounts.refreshUnits();
+    });
   }
 
   @Override

@@ -195,10 +195,9 @@ final class MachineInspector {
     }
 
     private static Optional<SortedSet<IpAddress>> parse(String text) {
-      return InvalidValueException.ifValid(
-          () ->
-              new TreeSet<>(
-                  LINE.matcher(text).results().map(line -> new IpAddress(line.group(1))).toList()));
+      return InvalidValueException.ifValid(() ->
+          new TreeSet<>(
+              LINE.matcher(text).results().map(line -> new IpAddress(line.group(1))).toList()));
     }
   }
 }

@@ -79,14 +79,14 @@ record HaproxyConfigEndpoint(Path directory, RoutingSnapshotCache snapshots)
         .write((String.join("\n", certificates) + "\n").getBytes(StandardCharsets.UTF_8));
     String global =
         """
-      global
-        set-var proc.routes str(%s)
-        # For normalize-uri.
-        expose-experimental-directives
-        # The key of NAME.crt is in NAME.key.
-        ssl-load-extra-del-ext
+        global
+          set-var proc.routes str(%s)
+          # For normalize-uri.
+          expose-experimental-directives
+          # The key of NAME.crt is in NAME.key.
+          ssl-load-extra-del-ext
 
-      """
+        """
             .formatted(version);
     return ServerResponse.text(200, global + routes);
   }

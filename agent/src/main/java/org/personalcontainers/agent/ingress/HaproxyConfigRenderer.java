@@ -51,16 +51,16 @@ final class HaproxyConfigRenderer {
     HaproxyConfigRenderer config = new HaproxyConfigRenderer(ui);
     config.text.append(
         """
-      frontend web
-        bind :80
-        acl challenge path_beg /.well-known/acme-challenge/
-        http-request redirect scheme https code 301 if !challenge METH_GET
-        http-request redirect scheme https code 308 if !challenge
-        default_backend %s
+        frontend web
+          bind :80
+          acl challenge path_beg /.well-known/acme-challenge/
+          http-request redirect scheme https code 301 if !challenge METH_GET
+          http-request redirect scheme https code 308 if !challenge
+          default_backend %s
 
-      backend not-found
-        http-request return status 404 content-type text/plain string "404 page not found\\n"
-      """
+        backend not-found
+          http-request return status 404 content-type text/plain string "404 page not found\\n"
+        """
             .formatted(challengeServer.isPresent() ? "acme-challenge" : "not-found"));
     challengeServer.ifPresent(
         server -> config.line("\nbackend acme-challenge\n  server agent %s".formatted(server)));
@@ -140,21 +140,21 @@ final class HaproxyConfigRenderer {
     text.append(
         """
 
-      frontend %s
-        bind :%d ssl %s
-        http-request normalize-uri percent-decode-unreserved
-        http-request normalize-uri path-merge-slashes
-        http-request normalize-uri path-strip-dot
-        http-request normalize-uri path-strip-dotdot full
-        http-request del-header X-Forwarded- -m beg
-        http-request set-header X-Forwarded-For %%[src]
-        http-request set-header X-Forwarded-Host %%[req.hdr(host)]
-        http-request set-header X-Forwarded-Port %%[req.hdr(host),port_only,regsub(^0$,443)]
-        http-request set-header X-Forwarded-Proto https
-        http-request set-header X-Real-Ip %%[src]
-        http-request set-var(txn.host) req.hdr(host),host_only,lower
-        default_backend not-found
-      """
+        frontend %s
+          bind :%d ssl %s
+          http-request normalize-uri percent-decode-unreserved
+          http-request normalize-uri path-merge-slashes
+          http-request normalize-uri path-strip-dot
+          http-request normalize-uri path-strip-dotdot full
+          http-request del-header X-Forwarded- -m beg
+          http-request set-header X-Forwarded-For %%[src]
+          http-request set-header X-Forwarded-Host %%[req.hdr(host)]
+          http-request set-header X-Forwarded-Port %%[req.hdr(host),port_only,regsub(^0$,443)]
+          http-request set-header X-Forwarded-Proto https
+          http-request set-header X-Real-Ip %%[src]
+          http-request set-var(txn.host) req.hdr(host),host_only,lower
+          default_backend not-found
+        """
             .formatted(name, port, certificates));
     ui.ifPresent(backend -> line(backend.rule(name)));
     for (Backend backend : backends) {
@@ -176,17 +176,15 @@ final class HaproxyConfigRenderer {
     text.append(
         """
 
-      backend %s
-        http-after-response set-status 502 if { txn.sess_term_state -m str SC sC } { nbsrv gt 0 }
-      """
+        backend %s
+          http-after-response set-status 502 if { txn.sess_term_state -m str SC sC } { nbsrv gt 0 }
+        """
             .formatted(backend.name()));
     route
         .hsts()
-        .ifPresent(
-            hsts ->
-                line(
-                    "  http-after-response set-header Strict-Transport-Security '%s'"
-                        .formatted(hsts)));
+        .ifPresent(hsts ->
+            line(
+                "  http-after-response set-header Strict-Transport-Security '%s'".formatted(hsts)));
     route.healthCheck().ifPresent(this::addHealthCheck);
     backend
         .servers()
@@ -210,11 +208,11 @@ final class HaproxyConfigRenderer {
     // Hashing blocks other requests, so valid credentials are remembered until the next reload.
     text.append(
         """
-        stick-table type binary len 32 size 100 expire 1h
-        http-request set-var(txn.login) req.fhdr(authorization,1),sha2
-        http-request auth realm '%2$s' unless { var(txn.login),in_table(%1$s) } || { http_auth(%1$s) }
-        http-request track-sc0 var(txn.login)
-      """
+          stick-table type binary len 32 size 100 expire 1h
+          http-request set-var(txn.login) req.fhdr(authorization,1),sha2
+          http-request auth realm '%2$s' unless { var(txn.login),in_table(%1$s) } || { http_auth(%1$s) }
+          http-request track-sc0 var(txn.login)
+        """
             .formatted(backend, auth.realm()));
     if (auth.removeHeader()) {
       line("  http-request del-header Authorization");

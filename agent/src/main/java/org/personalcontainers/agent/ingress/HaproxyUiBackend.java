@@ -54,16 +54,16 @@ record HaproxyUiBackend(UiRoute route, Path directory) {
     text.append(
         """
 
-      # %s
-      backend %s
-        option http-no-delay
-        http-reuse always
-        timeout connect 3s
-        cookie %s insert indirect secure httponly attr SameSite=Lax
-        http-after-response set-header Strict-Transport-Security max-age=%d
-        default-server ssl verify required ca-file %s crt %s pool-max-conn 8
-        default-server check no-check-ssl inter %ds fastinter 1s rise 1 fall 2 on-marked-down shutdown-sessions
-      """
+        # %s
+        backend %s
+          option http-no-delay
+          http-reuse always
+          timeout connect 3s
+          cookie %s insert indirect secure httponly attr SameSite=Lax
+          http-after-response set-header Strict-Transport-Security max-age=%d
+          default-server ssl verify required ca-file %s crt %s pool-max-conn 8
+          default-server check no-check-ssl inter %ds fastinter 1s rise 1 fall 2 on-marked-down shutdown-sessions
+        """
             .formatted(
                 route.content().value(),
                 NAME,
@@ -74,19 +74,18 @@ record HaproxyUiBackend(UiRoute route, Path directory) {
                 route.checkSeconds()));
     route
         .managers()
-        .forEach(
-            (node, address) ->
-                text.append(
-                    "  server %1$s %2$s cookie %1$s verifyhost %1$s\n"
-                        .formatted(node, UiRoute.endpoint(address))));
+        .forEach((node, address) ->
+            text.append(
+                "  server %1$s %2$s cookie %1$s verifyhost %1$s\n"
+                    .formatted(node, UiRoute.endpoint(address))));
     // Clients of the internal entry point share the agent's address.
     if (!route.internal()) {
       text.append(
           """
-          stick-table type ipv6 size 10k expire 1m store conn_cur,http_req_rate(%ds)
-          http-request track-sc0 src
-          http-request deny deny_status 429 if { sc_conn_cur(0) gt %d } || { sc_http_req_rate(0) gt %d }
-        """
+            stick-table type ipv6 size 10k expire 1m store conn_cur,http_req_rate(%ds)
+            http-request track-sc0 src
+            http-request deny deny_status 429 if { sc_conn_cur(0) gt %d } || { sc_http_req_rate(0) gt %d }
+          """
               .formatted(
                   UiRoute.REQUEST_BURST / UiRoute.REQUESTS_PER_SECOND,
                   UiRoute.MAX_OPEN_REQUESTS,

@@ -114,12 +114,11 @@ public final class InternalIngressForwarder {
     Optional<String> problem = Optional.empty();
     try {
       Set<IpAddress> addresses = HostAddresses.within(config.addresses());
-      listeners.forEach(
-          (address, listener) -> {
-            if (!addresses.contains(address)) {
-              listener.close();
-            }
-          });
+      listeners.forEach((address, listener) -> {
+        if (!addresses.contains(address)) {
+          listener.close();
+        }
+      });
       listeners.values().removeIf(listener -> !listener.isOpen());
       for (IpAddress address : addresses) {
         if (!listeners.containsKey(address)) {

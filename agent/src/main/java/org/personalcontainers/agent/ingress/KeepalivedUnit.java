@@ -156,41 +156,41 @@ public final class KeepalivedUnit {
    */
   private static String render(FloatingAddress config, String device) {
     return """
-      global_defs {
-        vrrp_version 3
-        script_user root
-        enable_script_security
-        max_auto_priority -1
+    global_defs {
+      vrrp_version 3
+      script_user root
+      enable_script_security
+      max_auto_priority -1
+    }
+    vrrp_script ingress {
+      script "/usr/bin/bash %s %s"
+      interval 2
+      fall 3
+      rise 2
+      init_fail
+    }
+    vrrp_script routes {
+      script "/usr/bin/test -e %s"
+      interval 2
+      fall 5
+      weight 50
+      init_fail
+    }
+    vrrp_instance vip {
+      state BACKUP
+      interface %s
+      virtual_router_id %d
+      advert_int 0.7
+      garp_master_refresh 10
+      unicast_src_ip %2$s
+      check_unicast_src
+      unicast_peer {
+    %s  }
+      virtual_ipaddress {
+        %s/32
       }
-      vrrp_script ingress {
-        script "/usr/bin/bash %s %s"
-        interval 2
-        fall 3
-        rise 2
-        init_fail
-      }
-      vrrp_script routes {
-        script "/usr/bin/test -e %s"
-        interval 2
-        fall 5
-        weight 50
-        init_fail
-      }
-      vrrp_instance vip {
-        state BACKUP
-        interface %s
-        virtual_router_id %d
-        advert_int 0.7
-        garp_master_refresh 10
-        unicast_src_ip %2$s
-        check_unicast_src
-        unicast_peer {
-      %s  }
-        virtual_ipaddress {
-          %s/32
-        }
-      %s}
-      """
+    %s}
+    """
         .formatted(
             CHECK,
             config.source(),
@@ -209,26 +209,26 @@ public final class KeepalivedUnit {
    */
   private static String unit(IpAddress address) {
     return """
-      # Written by the Personal Containers agent; changes are overwritten.
-      [Unit]
-      Description=Personal Containers floating address
-      Wants=network-online.target
-      After=network-online.target docker.service
-      StartLimitIntervalSec=0
+    # Written by the Personal Containers agent; changes are overwritten.
+    [Unit]
+    Description=Personal Containers floating address
+    Wants=network-online.target
+    After=network-online.target docker.service
+    StartLimitIntervalSec=0
 
-      [Service]
-      Type=notify
-      RuntimeDirectory=personal-containers-vip
-      ExecStart=/usr/sbin/keepalived --dont-fork --vrrp -f %1$s -p %2$s/pid -r %2$s/vrrp.pid
-      ExecReload=/bin/kill -HUP $MAINPID
-      ExecStopPost=-ip -4 address flush to %3$s/32
-      Restart=always
-      RestartSec=2
-      OOMScoreAdjust=-500
+    [Service]
+    Type=notify
+    RuntimeDirectory=personal-containers-vip
+    ExecStart=/usr/sbin/keepalived --dont-fork --vrrp -f %1$s -p %2$s/pid -r %2$s/vrrp.pid
+    ExecReload=/bin/kill -HUP $MAINPID
+    ExecStopPost=-ip -4 address flush to %3$s/32
+    Restart=always
+    RestartSec=2
+    OOMScoreAdjust=-500
 
-      [Install]
-      WantedBy=multi-user.target
-      """
+    [Install]
+    WantedBy=multi-user.target
+    """
         .formatted(CONFIG, RUNTIME, address);
   }
 }

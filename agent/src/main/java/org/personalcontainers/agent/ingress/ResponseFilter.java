@@ -57,13 +57,11 @@ final class ResponseFilter {
     ObjectNode labels = object();
     source
         .properties()
-        .forEach(
-            label -> {
-              if (isAllowedLabel(label.getKey()) && label.getValue().isTextual()) {
-                labels.put(
-                    label.getKey(), limitPriority(label.getKey(), label.getValue().textValue()));
-              }
-            });
+        .forEach(label -> {
+          if (isAllowedLabel(label.getKey()) && label.getValue().isTextual()) {
+            labels.put(label.getKey(), limitPriority(label.getKey(), label.getValue().textValue()));
+          }
+        });
     return labels;
   }
 

@@ -149,9 +149,8 @@ public record TraefikConfigWriter(
         UI_ROUTE,
         bundle
             .ui()
-            .map(
-                route ->
-                    new String(JsonCodec.of(UiRoute.class).write(route), StandardCharsets.UTF_8)));
+            .map(route ->
+                new String(JsonCodec.of(UiRoute.class).write(route), StandardCharsets.UTF_8)));
     String previous = files.read(DYNAMIC_CONFIG).orElse("");
     String config = renderConfig(bundle, address);
     if (!previous.equals(config)) {
@@ -207,10 +206,9 @@ public record TraefikConfigWriter(
         bundle.certificates().values().stream()
             .map(TraefikConfigWriter::name)
             .distinct()
-            .map(
-                name ->
-                    "    - certFile: %1$s/%2$s.crt\n      keyFile: %1$s/%2$s.key\n"
-                        .formatted(CERTIFICATES, name))
+            .map(name ->
+                "    - certFile: %1$s/%2$s.crt\n      keyFile: %1$s/%2$s.key\n"
+                    .formatted(CERTIFICATES, name))
             .collect(Collectors.joining());
     return "# "
         + bundle.content().value()

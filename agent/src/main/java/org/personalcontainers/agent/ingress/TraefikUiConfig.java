@@ -80,24 +80,24 @@ final class TraefikUiConfig {
   /** Each manager is a service of its own, because a transport verifies only one server name. */
   private static String service(NodeName node, IpAddress address, int checkSeconds) {
     return """
-          cluster-ui-on-%1$s:
-            loadBalancer:
-              serversTransport: cluster-ui-on-%1$s
-              servers: [{url: "https://%2$s"}]
-              healthCheck: {path: %3$s, interval: %4$ds, timeout: 3s}
-      """
+        cluster-ui-on-%1$s:
+          loadBalancer:
+            serversTransport: cluster-ui-on-%1$s
+            servers: [{url: "https://%2$s"}]
+            healthCheck: {path: %3$s, interval: %4$ds, timeout: 3s}
+    """
         .formatted(node, UiRoute.endpoint(address), UiRoute.HEALTH_PATH, checkSeconds);
   }
 
   private static String transport(NodeName node, UiRoute route) {
     return """
-          cluster-ui-on-%1$s:
-            serverName: "%1$s"
-            rootCAs: [%2$s]
-            certificates: [{certFile: %3$s, keyFile: %4$s}]
-            maxIdleConnsPerHost: 8
-            forwardingTimeouts: {dialTimeout: 1s, idleConnTimeout: 5s}
-      """
+        cluster-ui-on-%1$s:
+          serverName: "%1$s"
+          rootCAs: [%2$s]
+          certificates: [{certFile: %3$s, keyFile: %4$s}]
+          maxIdleConnsPerHost: 8
+          forwardingTimeouts: {dialTimeout: 1s, idleConnTimeout: 5s}
+    """
         .formatted(
             node,
             quote(route.ca()),

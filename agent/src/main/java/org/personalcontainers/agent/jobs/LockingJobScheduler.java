@@ -103,10 +103,9 @@ public final class LockingJobScheduler implements JobScheduler {
           retry("this node is already running the maximum of " + MAX_JOBS + " jobs"));
     }
     return lockHolder(request.step())
-        .map(
-            holder ->
-                JobWaiter.completed(
-                    retry("a conflicting step is still running on this node: " + describe(holder))))
+        .map(holder ->
+            JobWaiter.completed(
+                retry("a conflicting step is still running on this node: " + describe(holder))))
         .orElseGet(() -> startJob(request));
   }
 

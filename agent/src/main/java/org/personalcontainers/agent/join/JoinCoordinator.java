@@ -337,9 +337,8 @@ public final class JoinCoordinator implements AutoCloseable {
     private Optional<IpAddress> listedInJoinFile() {
       return managers.stream()
           .filter(manager -> IP_LITERAL.matcher(manager.host()).matches())
-          .flatMap(
-              manager ->
-                  sourceAddressFor(manager).filter(local -> local.value().equals(manager.host())))
+          .flatMap(manager ->
+              sourceAddressFor(manager).filter(local -> local.value().equals(manager.host())))
           .findFirst();
     }
 

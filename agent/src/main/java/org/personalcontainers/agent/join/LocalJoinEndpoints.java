@@ -113,12 +113,11 @@ public record LocalJoinEndpoints(
     return configured.stream()
         .filter(contact -> !isAt(contact, local))
         .filter(contact -> others.stream().noneMatch(pendingNode -> isAt(contact, pendingNode)))
-        .map(
-            contact ->
-                new BootstrapMessages.MissingNode(
-                    contact.toString(),
-                    isListed ? missingReason(contact) : MissingReason.NOT_A_CONTACT,
-                    self.hasKeyMismatch(contact) ? Optional.of(KEY_MISMATCH) : Optional.empty()))
+        .map(contact ->
+            new BootstrapMessages.MissingNode(
+                contact.toString(),
+                isListed ? missingReason(contact) : MissingReason.NOT_A_CONTACT,
+                self.hasKeyMismatch(contact) ? Optional.of(KEY_MISMATCH) : Optional.empty()))
         .toList();
   }
 

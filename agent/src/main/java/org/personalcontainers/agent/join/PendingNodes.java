@@ -183,10 +183,9 @@ public final class PendingNodes {
   /** Ignores a late grant of an earlier claim. */
   private static Optional<BootstrapClaimResponse> responseTo(
       Session session, BootstrapClaim claim) {
-    return session.response.filter(
-        response ->
-            !(response instanceof BootstrapClaimResponse.Granted(Nonce nonce))
-                || nonce.equals(claim.nonce()));
+    return session.response.filter(response ->
+        !(response instanceof BootstrapClaimResponse.Granted(Nonce nonce))
+            || nonce.equals(claim.nonce()));
   }
 
   void release(KeyFingerprint fingerprint, Nonce claim) {
@@ -204,11 +203,10 @@ public final class PendingNodes {
     lock.lock();
     try {
       Optional<Session> session = Optional.ofNullable(sessions.get(fingerprint));
-      session.ifPresent(
-          found -> {
-            found.setDecision(next);
-            changed.signalAll();
-          });
+      session.ifPresent(found -> {
+        found.setDecision(next);
+        changed.signalAll();
+      });
       return session.isPresent();
     } finally {
       lock.unlock();

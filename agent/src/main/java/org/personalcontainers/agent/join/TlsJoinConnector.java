@@ -65,11 +65,10 @@ record TlsJoinConnector(Supplier<ClusterTls> tls, Optional<IpAddress> configured
   private static NodePublicKey toNodeKey(PublicKey presented, AgentAddress contact)
       throws IOException {
     return NodePublicKey.fromPeer(presented)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "the server at %s presented an unsupported key; check that join.yml specifies an agent's port"
-                        .formatted(contact)));
+        .orElseThrow(() ->
+            new IOException(
+                "the server at %s presented an unsupported key; check that join.yml specifies an agent's port"
+                    .formatted(contact)));
   }
 
   private record TlsConnection(

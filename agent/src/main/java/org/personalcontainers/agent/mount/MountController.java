@@ -98,11 +98,10 @@ public final class MountController {
 
   private SortedSet<HostPath> mountPoints(MountTable table) throws IOException {
     TreeSet<HostPath> mountPoints = new TreeSet<>(table.glusterMountPoints());
-    mountPoints.removeIf(
-        mountPoint ->
-            mountPoint.isBelow(HEAL_MOUNT_ROOT)
-                || mountPoint.isBelow(BlockVolumeName.CLIENT_ROOT)
-                || mountPoint.value().startsWith(HOOK_MOUNT_PREFIX));
+    mountPoints.removeIf(mountPoint ->
+        mountPoint.isBelow(HEAL_MOUNT_ROOT)
+            || mountPoint.isBelow(BlockVolumeName.CLIENT_ROOT)
+            || mountPoint.value().startsWith(HOOK_MOUNT_PREFIX));
     mountPoints.addAll(managedMountPoints());
     return mountPoints;
   }

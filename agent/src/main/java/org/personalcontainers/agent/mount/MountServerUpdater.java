@@ -22,10 +22,9 @@ public record MountServerUpdater(Path root, CommandRunner runner) {
             .read(path)
             .filter(text -> text.startsWith(MountUnit.HEADER))
             .flatMap(MountUnit::parse)
-            .filter(
-                old ->
-                    old.source().equals(unit.source())
-                        && !Set.copyOf(old.servers()).equals(Set.copyOf(unit.servers())))
+            .filter(old ->
+                old.source().equals(unit.source())
+                    && !Set.copyOf(old.servers()).equals(Set.copyOf(unit.servers())))
             .isPresent();
     if (outdated) {
       files.write(path, unit.text(VolfileServers.self(files)));

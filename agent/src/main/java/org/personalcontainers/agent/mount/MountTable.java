@@ -151,14 +151,11 @@ public final class MountTable {
    */
   boolean isBoundIn(HostPath directory, MountTable process) {
     return beneath(directory.value())
-        .filter(
-            disk ->
-                process.entries.stream()
-                    .anyMatch(
-                        entry ->
-                            entry.device().equals(disk.device())
-                                && isWithin(
-                                    entry.root(), pathInFilesystem(disk, directory.value()))))
+        .filter(disk ->
+            process.entries.stream()
+                .anyMatch(entry ->
+                    entry.device().equals(disk.device())
+                        && isWithin(entry.root(), pathInFilesystem(disk, directory.value()))))
         .isPresent();
   }
 

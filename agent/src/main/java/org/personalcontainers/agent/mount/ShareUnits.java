@@ -62,12 +62,10 @@ public record ShareUnits(NodeFileSystem files, SystemdClient systemd) {
                 .toList();
         Optional<String> error = state.stream().skip(1).filter(line -> !line.isEmpty()).findFirst();
         DecodeException.ifDecodable(() -> CODEC.read(json))
-            .ifPresent(
-                config ->
-                    shares.put(
-                        name,
-                        new ShareStatus(
-                            config, ShareStatus.State.valueOf(state.getFirst()), error)));
+            .ifPresent(config ->
+                shares.put(
+                    name,
+                    new ShareStatus(config, ShareStatus.State.valueOf(state.getFirst()), error)));
       }
     }
     return shares;

@@ -105,9 +105,8 @@ final class VolumeDirectoryTree {
     return ProcessHandle.current()
         .children()
         .flatMap(child -> child.info().arguments().stream())
-        .anyMatch(
-            arguments ->
-                Collections.indexOfSubList(Arrays.asList(arguments), expectedArguments) >= 0);
+        .anyMatch(arguments ->
+            Collections.indexOfSubList(Arrays.asList(arguments), expectedArguments) >= 0);
   }
 
   /**

@@ -117,9 +117,8 @@ public record PrometheusFiles(
     }
     List<JsonNode> trusted = containers.valueStream().filter(this::mountsFiles).toList();
     Set<String> networks = new TreeSet<>();
-    trusted.forEach(
-        container ->
-            container.at("/NetworkSettings/Networks").fieldNames().forEachRemaining(networks::add));
+    trusted.forEach(container ->
+        container.at("/NetworkSettings/Networks").fieldNames().forEachRemaining(networks::add));
     return trusted.isEmpty() ? Optional.empty() : Optional.of(networks);
   }
 

@@ -100,17 +100,15 @@ public final class ScrapeTargetEndpoint {
 
   private static String daemons(SortedMap<String, SwarmHost> nodes) {
     ArrayNode groups = JsonNodeFactory.instance.arrayNode();
-    nodes.forEach(
-        (name, node) -> {
-          String agent = name + ":" + AgentAddress.AGENT_PORT;
-          groups.add(group(agent, "/metrics", "agent", name, name));
-          groups.add(group(agent, AgentEndpoints.GET_DOCKER_METRICS.path(), "docker", name, name));
-          if (node.isManager()) {
-            groups.add(
-                group(
-                    name + ":" + PrometheusFiles.MANAGER_PORT, "/metrics", "manager", name, name));
-          }
-        });
+    nodes.forEach((name, node) -> {
+      String agent = name + ":" + AgentAddress.AGENT_PORT;
+      groups.add(group(agent, "/metrics", "agent", name, name));
+      groups.add(group(agent, AgentEndpoints.GET_DOCKER_METRICS.path(), "docker", name, name));
+      if (node.isManager()) {
+        groups.add(
+            group(name + ":" + PrometheusFiles.MANAGER_PORT, "/metrics", "manager", name, name));
+      }
+    });
     return groups.toString();
   }
 

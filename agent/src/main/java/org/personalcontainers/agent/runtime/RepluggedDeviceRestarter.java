@@ -26,10 +26,8 @@ public record RepluggedDeviceRestarter(
       if (files.read(STAMPS + id).orElse("").lines().anyMatch(this::hasChanged)) {
         List<ContainerStopper.Container> stale =
             containers.running().stream().filter(it -> it.id().equals(id)).toList();
-        stale.forEach(
-            it ->
-                log.accept(
-                    "restarting " + it.name() + ", because its device was plugged in again"));
+        stale.forEach(it ->
+            log.accept("restarting " + it.name() + ", because its device was plugged in again"));
         containers.stop(stale);
         containers.resume(stale);
       }

@@ -87,11 +87,10 @@ public record ObservationEndpoint(
     return snapshot
         .map(current -> toResponse(previousFence, current))
         .map(response -> ServerResponse.json(AgentProtocol.write(response)))
-        .orElseGet(
-            () ->
-                ServerResponse.error(
-                    ErrorCode.UNAVAILABLE,
-                    "observing the node took longer than " + TIMEOUT.toSeconds() + "s"));
+        .orElseGet(() ->
+            ServerResponse.error(
+                ErrorCode.UNAVAILABLE,
+                "observing the node took longer than " + TIMEOUT.toSeconds() + "s"));
   }
 
   private ObserveResponse toResponse(Optional<Fence> previousFence, StatusSnapshot snapshot) {

@@ -59,12 +59,11 @@ record ObserveRequest(
   static Optional<Fence> fence(ServerRequest request) {
     return request
         .query(AgentEndpoints.EPOCH)
-        .map(
-            epoch ->
-                new Fence(
-                    epoch,
-                    request.require(AgentEndpoints.TERM),
-                    request.require(ApiParameters.REVISION)));
+        .map(epoch ->
+            new Fence(
+                epoch,
+                request.require(AgentEndpoints.TERM),
+                request.require(ApiParameters.REVISION)));
   }
 
   private static long atMost(long limit, Optional<Long> value) {

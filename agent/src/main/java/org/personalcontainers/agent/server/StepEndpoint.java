@@ -40,12 +40,11 @@ public record StepEndpoint(JobScheduler jobs, MonotonicClock clock, Duration tim
     try (JobWaiter waiter = jobs.submit(request)) {
       return waiter
           .await(timeout)
-          .orElseGet(
-              () ->
-                  new StepResult.Retry(
-                      "still running after "
-                          + timeout.toSeconds()
-                          + "s; a repeated request will wait for the same job"));
+          .orElseGet(() ->
+              new StepResult.Retry(
+                  "still running after "
+                      + timeout.toSeconds()
+                      + "s; a repeated request will wait for the same job"));
     }
   }
 }

@@ -48,11 +48,10 @@ final class PollBackoff {
         .cluster()
         .flatMap(SwarmStatus::stacks)
         .ifKnown()
-        .filter(
-            stacks ->
-                stacks.values().stream()
-                    .flatMap(stack -> stack.services().values().stream())
-                    .anyMatch(service -> !service.isHealthy()))
+        .filter(stacks ->
+            stacks.values().stream()
+                .flatMap(stack -> stack.services().values().stream())
+                .anyMatch(service -> !service.isHealthy()))
         .isPresent();
   }
 }

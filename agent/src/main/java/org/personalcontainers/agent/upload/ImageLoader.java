@@ -105,17 +105,16 @@ public final class ImageLoader {
           Thread.ofPlatform()
               .name("image-loader")
               .daemon()
-              .start(
-                  () -> {
-                    try {
-                      runPass(new ImageDirectory(uploads.mounted(request.volume())));
-                      error = Optional.empty();
-                    } catch (IOException e) {
-                      error = Optional.of(IoErrorText.of(e));
-                    } catch (DecodeException e) {
-                      error = Optional.of("an image manifest is damaged: " + e.getMessage());
-                    }
-                  });
+              .start(() -> {
+                try {
+                  runPass(new ImageDirectory(uploads.mounted(request.volume())));
+                  error = Optional.empty();
+                } catch (IOException e) {
+                  error = Optional.of(IoErrorText.of(e));
+                } catch (DecodeException e) {
+                  error = Optional.of("an image manifest is damaged: " + e.getMessage());
+                }
+              });
     }
     return worker;
   }

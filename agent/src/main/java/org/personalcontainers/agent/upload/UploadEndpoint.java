@@ -60,14 +60,13 @@ public final class UploadEndpoint {
       return ServerResponse.error(ErrorCode.UNAVAILABLE, BUSY);
     }
     FutureTask<ServerResponse> task =
-        new FutureTask<>(
-            () -> {
-              try {
-                return route.handle(request);
-              } finally {
-                worker.release();
-              }
-            });
+        new FutureTask<>(() -> {
+          try {
+            return route.handle(request);
+          } finally {
+            worker.release();
+          }
+        });
     Thread.ofPlatform().name("upload").daemon().start(task);
     try {
       return task.get(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

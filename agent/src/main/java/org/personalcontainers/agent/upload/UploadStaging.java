@@ -184,12 +184,10 @@ record UploadStaging(Path volume, Path target) {
 
   private UploadState finish(Path staging) throws IOException {
     UploadState state =
-        atFirstMissing(
-            (parent, depth) -> {
-              parent.move(
-                  staging.resolve(target.subpath(0, depth + 1)), parent, target.getName(depth));
-              return UploadState.UPLOADED;
-            });
+        atFirstMissing((parent, depth) -> {
+          parent.move(staging.resolve(target.subpath(0, depth + 1)), parent, target.getName(depth));
+          return UploadState.UPLOADED;
+        });
     try (FileChannel directory = FileChannel.open(staging)) {
       directory.force(true);
     }

@@ -124,12 +124,11 @@ public final class UsageEndpoint {
       Map<String, Path> cgroups = cgroups();
       updateServices(cgroups.keySet());
       List<UsageCounters.Container> containers = new ArrayList<>();
-      cgroups.forEach(
-          (id, cgroup) ->
-              services
-                  .getOrDefault(id, Optional.empty())
-                  .flatMap(service -> read(id, service, cgroup))
-                  .ifPresent(containers::add));
+      cgroups.forEach((id, cgroup) ->
+          services
+              .getOrDefault(id, Optional.empty())
+              .flatMap(service -> read(id, service, cgroup))
+              .ifPresent(containers::add));
       return containers;
     }
 

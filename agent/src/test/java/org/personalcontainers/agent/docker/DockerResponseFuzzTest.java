@@ -96,55 +96,50 @@ class DockerResponseFuzzTest {
   @MethodSource("responses")
   @FuzzTest
   void parsesNodes(byte[] bytes) {
-    readOrReject(
-        () ->
-            SwarmNodeMapper.parseAll(
-                new JoiningNodeTracker(() -> 0).adjustStates(JSON.readTree(bytes))));
+    readOrReject(() ->
+        SwarmNodeMapper.parseAll(
+            new JoiningNodeTracker(() -> 0).adjustStates(JSON.readTree(bytes))));
   }
 
   @MethodSource("responses")
   @FuzzTest
   void parsesNetworks(byte[] bytes) {
-    readOrReject(
-        () -> {
-          JsonNode list = JSON.readTree(bytes);
-          DockerNetworkMapper.swarmNetworks(list);
-          DockerNetworkMapper.ranges(list);
-        });
+    readOrReject(() -> {
+      JsonNode list = JSON.readTree(bytes);
+      DockerNetworkMapper.swarmNetworks(list);
+      DockerNetworkMapper.ranges(list);
+    });
   }
 
   @MethodSource("responses")
   @FuzzTest
   void parsesServices(byte[] bytes) {
-    readOrReject(
-        () -> {
-          TaskErrors errors =
-              new TaskErrors(JSON.readTree(TASKS), JSON.readTree(NODES), _ -> Optional.empty());
-          SwarmStackService.parseAll(JSON.readTree(bytes))
-              .forEach(service -> service.with(errors.latestError(service), Optional.empty()));
-        });
+    readOrReject(() -> {
+      TaskErrors errors =
+          new TaskErrors(JSON.readTree(TASKS), JSON.readTree(NODES), _ -> Optional.empty());
+      SwarmStackService.parseAll(JSON.readTree(bytes))
+          .forEach(service -> service.with(errors.latestError(service), Optional.empty()));
+    });
   }
 
   @MethodSource("responses")
   @FuzzTest
   void parsesTasks(byte[] bytes) {
-    readOrReject(
-        () -> {
-          JsonNode tasks = TaskListReader.read(new ByteArrayInputStream(bytes));
-          TaskErrors errors = new TaskErrors(tasks, JSON.readTree(NODES), _ -> Optional.empty());
-          SwarmStackService.parseAll(JSON.readTree(SERVICES)).forEach(errors::latestError);
-        });
+    readOrReject(() -> {
+      JsonNode tasks = TaskListReader.read(new ByteArrayInputStream(bytes));
+      TaskErrors errors = new TaskErrors(tasks, JSON.readTree(NODES), _ -> Optional.empty());
+      SwarmStackService.parseAll(JSON.readTree(SERVICES)).forEach(errors::latestError);
+    });
   }
 
   @MethodSource("responses")
   @FuzzTest
   void parsesMembership(byte[] bytes) {
-    readOrReject(
-        () -> {
-          Fact<SwarmMembership> fact =
-              SwarmMembershipParser.parse(JSON.readTree(bytes), Path.of("/nowhere"));
-          assertFalse(fact.toString().isBlank());
-        });
+    readOrReject(() -> {
+      Fact<SwarmMembership> fact =
+          SwarmMembershipParser.parse(JSON.readTree(bytes), Path.of("/nowhere"));
+      assertFalse(fact.toString().isBlank());
+    });
   }
 
   @MethodSource("responses")

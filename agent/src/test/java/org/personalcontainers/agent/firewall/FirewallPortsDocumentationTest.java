@@ -58,10 +58,9 @@ class FirewallPortsDocumentationTest {
   private static SortedSet<Integer> expand(String ports) {
     return Stream.of(ports.split(", ", -1))
         .map(range -> range.split("-", -1))
-        .flatMapToInt(
-            bounds ->
-                IntStream.rangeClosed(
-                    Integer.parseInt(bounds[0]), Integer.parseInt(bounds[bounds.length - 1])))
+        .flatMapToInt(bounds ->
+            IntStream.rangeClosed(
+                Integer.parseInt(bounds[0]), Integer.parseInt(bounds[bounds.length - 1])))
         .boxed()
         .collect(Collectors.toCollection(TreeSet::new));
   }

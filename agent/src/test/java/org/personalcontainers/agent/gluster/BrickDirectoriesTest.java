@@ -98,16 +98,15 @@ class BrickDirectoriesTest {
     withoutXattrs().create(DATA, location(1), NONE_MISSING);
     withoutXattrs().create(DATA, location(2), NONE_MISSING);
     BrickDirectories withXattr =
-        directories(
-            (timeout, argv, input) ->
-                new CommandRunner.Exited(
-                    1,
-                    """
-                    # file: /gluster/volumes/data/brick.2
-                    trusted.glusterfs.volume-id=0x59e7dc9f4a6747d4a2b1369940322ea0
+        directories((timeout, argv, input) ->
+            new CommandRunner.Exited(
+                1,
+                """
+                # file: /gluster/volumes/data/brick.2
+                trusted.glusterfs.volume-id=0x59e7dc9f4a6747d4a2b1369940322ea0
 
-                    """,
-                    "/gluster/volumes/data/brick.1: No such attribute"));
+                """,
+                "/gluster/volumes/data/brick.1: No such attribute"));
     VolumeId volume = new VolumeId("59e7dc9f-4a67-47d4-a2b1-369940322ea0");
     assertEquals(new BrickContent.Empty(), content(withXattr, 1));
     assertEquals(new BrickContent.Uninitialized(volume), content(withXattr, 2));

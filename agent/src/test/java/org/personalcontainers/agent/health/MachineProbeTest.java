@@ -110,12 +110,11 @@ class MachineProbeTest {
 
   private List<String> disks() {
     return measure().disks().stream()
-        .map(
-            disk ->
-                disk.mountPoint()
-                    + (disk.system() ? " system" : "")
-                    + (disk.docker() ? " docker " : " ")
-                    + disk.volumes())
+        .map(disk ->
+            disk.mountPoint()
+                + (disk.system() ? " system" : "")
+                + (disk.docker() ? " docker " : " ")
+                + disk.volumes())
         .toList();
   }
 

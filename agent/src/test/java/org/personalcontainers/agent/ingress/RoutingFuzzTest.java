@@ -36,9 +36,8 @@ class RoutingFuzzTest {
 
   static Stream<byte[]> lists() {
     return Stream.of("services", "networks", "tasks")
-        .map(
-            kind ->
-                FakeSwarmApi.resource("docker/" + kind + ".json").getBytes(StandardCharsets.UTF_8));
+        .map(kind ->
+            FakeSwarmApi.resource("docker/" + kind + ".json").getBytes(StandardCharsets.UTF_8));
   }
 
   @MethodSource("lists")

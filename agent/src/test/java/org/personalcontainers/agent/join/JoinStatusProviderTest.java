@@ -70,11 +70,10 @@ class JoinStatusProviderTest {
   @Test
   void runsAtMostOnePrefetch() {
     JoinStatusProvider status =
-        new JoinStatusProvider(
-            () -> {
-              collections.incrementAndGet();
-              return hanging.join();
-            });
+        new JoinStatusProvider(() -> {
+          collections.incrementAndGet();
+          return hanging.join();
+        });
     status.prefetch();
     JoinProtocolTest.eventually("the status is collected", () -> collections.get() == 1);
     for (int i = 0; i < 100; i++) {

@@ -120,14 +120,13 @@ class VolumeDirectoryTreeTest {
   }
 
   private VolumeDirectoryTree hangingTree() {
-    return new VolumeDirectoryTree(
-        (timeout, argv, input) -> {
-          try {
-            return hang(argv);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return new VolumeDirectoryTree((timeout, argv, input) -> {
+      try {
+        return hang(argv);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   private static void probe(VolumeDirectoryTree tree, int times) {

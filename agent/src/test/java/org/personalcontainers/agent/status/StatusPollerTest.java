@@ -86,14 +86,13 @@ class StatusPollerTest {
   private static CompletableFuture<Optional<StatusSnapshot>> async(BlockingCall call) {
     CompletableFuture<Optional<StatusSnapshot>> future = new CompletableFuture<>();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                future.complete(call.call());
-              } catch (InterruptedException e) {
-                future.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            future.complete(call.call());
+          } catch (InterruptedException e) {
+            future.completeExceptionally(e);
+          }
+        });
     return future;
   }
 

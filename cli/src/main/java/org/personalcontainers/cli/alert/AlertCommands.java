@@ -93,12 +93,11 @@ public final class AlertCommands {
     return table(
         List.of("CHANNEL", "TARGET", "STATUS"),
         channels.stream()
-            .map(
-                channel ->
-                    List.of(
-                        channel.name().label(),
-                        channel.target(),
-                        channel.error().map(error -> "Failed: " + error).orElse(success))));
+            .map(channel ->
+                List.of(
+                    channel.name().label(),
+                    channel.target(),
+                    channel.error().map(error -> "Failed: " + error).orElse(success))));
   }
 
   private static Stream<List<String>> alerts(List<AlertList.Alert> alerts) {
@@ -109,15 +108,14 @@ public final class AlertCommands {
           .add(alert);
     }
     return byFinding.values().stream()
-        .map(
-            same ->
-                List.of(
-                    same.getFirst().code().name(),
-                    same.getFirst().subject().toString(),
-                    StateLabels.time(same.getFirst().since()),
-                    same.stream()
-                        .map(alert -> alert.channel().label())
-                        .collect(Collectors.joining(", "))));
+        .map(same ->
+            List.of(
+                same.getFirst().code().name(),
+                same.getFirst().subject().toString(),
+                StateLabels.time(same.getFirst().since()),
+                same.stream()
+                    .map(alert -> alert.channel().label())
+                    .collect(Collectors.joining(", "))));
   }
 
   /** A table without rows has no header either. */

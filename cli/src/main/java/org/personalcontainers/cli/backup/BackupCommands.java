@@ -87,18 +87,14 @@ public final class BackupCommands {
       return new BackupId(text);
     }
     return cli.send(StorageApi.LIST_BACKUPS).backups().stream()
-        .filter(
-            it ->
-                it.stack().map(StackName::value).equals(Optional.of(text))
-                    && it.reason() != BackupAction.Reason.RESTORE)
+        .filter(it ->
+            it.stack().map(StackName::value).equals(Optional.of(text))
+                && it.reason() != BackupAction.Reason.RESTORE)
         .map(BackupList.Item::id)
         .findFirst()
-        .orElseThrow(
-            () ->
-                CliException.failed(
-                    "no backup or stack \""
-                        + text
-                        + "\"\nTo list backups, run: pcctl backup history"));
+        .orElseThrow(() ->
+            CliException.failed(
+                "no backup or stack \"" + text + "\"\nTo list backups, run: pcctl backup history"));
   }
 
   private static CliCommand initCommand() {
@@ -166,15 +162,14 @@ public final class BackupCommands {
     String summary =
         status
             .settings()
-            .map(
-                it ->
-                    "Repository %s; next backup: %s"
-                        .formatted(
-                            it.repository(),
-                            status
-                                .nextBackup()
-                                .map(BackupTables::time)
-                                .orElse(it.paused() ? "paused" : "never")))
+            .map(it ->
+                "Repository %s; next backup: %s"
+                    .formatted(
+                        it.repository(),
+                        status
+                            .nextBackup()
+                            .map(BackupTables::time)
+                            .orElse(it.paused() ? "paused" : "never")))
             .orElse("Backups are not set up. To set them up, run: pcctl backup init REPOSITORY");
     List<List<String>> missing = new ArrayList<>();
     status
@@ -254,12 +249,11 @@ public final class BackupCommands {
     var rows = TextTable.builder("PATH", "SIZE", "MODIFIED");
     files
         .entries()
-        .forEach(
-            entry ->
-                rows.add(
-                    entry.path() + (entry.type() == FileListing.Type.DIRECTORY ? "/" : ""),
-                    entry.bytes().map(ByteSizes::format).orElse("-"),
-                    entry.modified().map(BackupTables::time).orElse("-")));
+        .forEach(entry ->
+            rows.add(
+                entry.path() + (entry.type() == FileListing.Type.DIRECTORY ? "/" : ""),
+                entry.bytes().map(ByteSizes::format).orElse("-"),
+                entry.modified().map(BackupTables::time).orElse("-")));
     cli.print(files, rows.build());
     if (files.truncated()) {
       cli.warn(
@@ -371,15 +365,14 @@ public final class BackupCommands {
       StringBuilder login = new StringBuilder();
       credentials
           .environment()
-          .forEach(
-              (name, value) ->
-                  login
-                      .append(
-                          RepositoryAccess.FILES.contains(name)
-                              ? "Content of the file " + name + ":\n"
-                              : name + "=")
-                      .append(value)
-                      .append('\n'));
+          .forEach((name, value) ->
+              login
+                  .append(
+                      RepositoryAccess.FILES.contains(name)
+                          ? "Content of the file " + name + ":\n"
+                          : name + "=")
+                  .append(value)
+                  .append('\n'));
       String option =
           credentials.environment().containsKey(RepositoryAccess.SSH_KEY)
               ? " --ssh-key FILE"

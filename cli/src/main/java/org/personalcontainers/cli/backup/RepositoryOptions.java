@@ -59,20 +59,17 @@ final class RepositoryOptions {
     List<String> login = LOGINS.getOrDefault(backend, List.of());
     SortedMap<String, String> variables = new TreeMap<>();
     Stream.concat(login.stream(), Stream.of(PASSWORD))
-        .forEach(
-            name ->
-                cli.console()
-                    .environment()
-                    .variable(name)
-                    .ifPresent(value -> variables.put(name, value)));
+        .forEach(name ->
+            cli.console()
+                .environment()
+                .variable(name)
+                .ifPresent(value -> variables.put(name, value)));
     cli.option(ENV_FILE).ifPresent(file -> readVariables(file, variables));
     cli.option(SSH_KEY).ifPresent(file -> variables.put(RepositoryAccess.SSH_KEY, read(file)));
     cli.option(PASSWORD_FILE).ifPresent(file -> variables.put(PASSWORD, read(file)));
     if (cli.console().isTerminal() && !backend.equals("rest")) {
-      login.forEach(
-          name ->
-              variables.computeIfAbsent(
-                  name, _ -> PasswordPrompt.read(name + ": ", cli.console())));
+      login.forEach(name ->
+          variables.computeIfAbsent(name, _ -> PasswordPrompt.read(name + ": ", cli.console())));
     }
     if (needsPassword && !variables.containsKey(PASSWORD)) {
       if (!cli.console().isTerminal()) {

@@ -174,12 +174,11 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
         && status.nodes().stream()
             .allMatch(node -> node.activities().isEmpty() && node.note().isEmpty())
         && status.waiting().stream()
-            .allMatch(
-                wait ->
-                    wait.kind() == PlanResponse.Kind.OPERATION
-                        || wait.kind() == PlanResponse.Kind.UNMANAGED
-                        || status.runningOperations().stream()
-                            .anyMatch(item -> item.waiting().contains(wait)));
+            .allMatch(wait ->
+                wait.kind() == PlanResponse.Kind.OPERATION
+                    || wait.kind() == PlanResponse.Kind.UNMANAGED
+                    || status.runningOperations().stream()
+                        .anyMatch(item -> item.waiting().contains(wait)));
   }
 
   private ExitCode exitCode(ClusterStatus last, long revision) {

@@ -146,18 +146,17 @@ public final class StatusTables {
                 .orElseGet(() -> noLeader(status))));
     status
         .vip()
-        .ifPresent(
-            vip ->
-                rows.add(
-                    List.of(
-                        "Address:",
-                        vip.address()
-                            + " on "
-                            + (vip.holders().isEmpty()
-                                ? "no reachable node"
-                                : vip.holders().stream()
-                                    .map(NodeName::value)
-                                    .collect(Collectors.joining(", "))))));
+        .ifPresent(vip ->
+            rows.add(
+                List.of(
+                    "Address:",
+                    vip.address()
+                        + " on "
+                        + (vip.holders().isEmpty()
+                            ? "no reachable node"
+                            : vip.holders().stream()
+                                .map(NodeName::value)
+                                .collect(Collectors.joining(", "))))));
     status.cached().map(StatusTables::cachedRow).ifPresent(rows::add);
     return new TextTable(rows);
   }
@@ -213,9 +212,8 @@ public final class StatusTables {
   private static boolean isHealing(ClusterStatus status) {
     return status.health().findings().stream()
         .filter(finding -> finding.subject().kind() == EventSubject.Kind.VOLUME)
-        .anyMatch(
-            finding ->
-                finding.severity() != Severity.INFO || finding.code() == FindingCode.HEAL_PENDING);
+        .anyMatch(finding ->
+            finding.severity() != Severity.INFO || finding.code() == FindingCode.HEAL_PENDING);
   }
 
   /** Returns true if no step is running or due, so all remaining work consists of retries. */
@@ -250,12 +248,11 @@ public final class StatusTables {
   static String state(ClusterStatus.Node node) {
     if (!node.activities().isEmpty()) {
       return node.activities().stream()
-          .map(
-              job ->
-                  job.text()
-                      + " ("
-                      + HumanDurations.format(Duration.ofSeconds(job.runningSeconds()))
-                      + ")")
+          .map(job ->
+              job.text()
+                  + " ("
+                  + HumanDurations.format(Duration.ofSeconds(job.runningSeconds()))
+                  + ")")
           .collect(Collectors.joining("; "));
     }
     String note = node.note().isEmpty() ? "" : ": " + onOneLine(node.note());

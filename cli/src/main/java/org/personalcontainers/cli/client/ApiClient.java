@@ -331,9 +331,8 @@ public final class ApiClient implements AutoCloseable {
         .conflict()
         .map(ApiError.Conflict::diff)
         .filter(diff -> !diff.isEmpty())
-        .ifPresent(
-            diff ->
-                lines.add("  Changes made in the meantime:").add(diff.indent(2).stripTrailing()));
+        .ifPresent(diff ->
+            lines.add("  Changes made in the meantime:").add(diff.indent(2).stripTrailing()));
     if (!error.remedy().isEmpty()) {
       lines.add(error.remedy());
     }

@@ -136,10 +136,9 @@ public record ClusterContext(Path directory) {
     return identity()
         .member()
         .map(RemotePeer.Certified::role)
-        .orElseThrow(
-            () ->
-                CliException.failed(
-                    "context " + name() + " has no cluster certificate" + recreateHint()));
+        .orElseThrow(() ->
+            CliException.failed(
+                "context " + name() + " has no cluster certificate" + recreateHint()));
   }
 
   /** Returns the file with the private key, the certificate and the cluster CA certificate. */
@@ -150,10 +149,8 @@ public record ClusterContext(Path directory) {
   private TlsIdentity identity() {
     try {
       return TlsIdentity.load(directory)
-          .orElseThrow(
-              () ->
-                  CliException.failed(
-                      "context " + name() + " has no private key" + recreateHint()));
+          .orElseThrow(() ->
+              CliException.failed("context " + name() + " has no private key" + recreateHint()));
     } catch (IOException e) {
       throw CliException.failed(e.getMessage() + recreateHint());
     }

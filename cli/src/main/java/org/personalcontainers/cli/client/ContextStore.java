@@ -52,16 +52,15 @@ public final class ContextStore {
     return all().stream()
         .filter(context -> context.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                    "no such context: \""
-                        + name
-                        + "\"; "
-                        + (all().isEmpty() ? "no contexts exist" : "available contexts: " + names())
-                        + "\nTo add it, run: pcctl context add "
-                        + name
-                        + " https://MANAGER:7670"));
+        .orElseThrow(() ->
+            CliException.invalidInput(
+                "no such context: \""
+                    + name
+                    + "\"; "
+                    + (all().isEmpty() ? "no contexts exist" : "available contexts: " + names())
+                    + "\nTo add it, run: pcctl context add "
+                    + name
+                    + " https://MANAGER:7670"));
   }
 
   String names() {

@@ -92,9 +92,8 @@ record ClusterBootstrapCommand(boolean adopt) {
       }
       candidates
           .obstacle()
-          .ifPresent(
-              reason ->
-                  rejectBootstrap(reason, resolver.remoteAccessHint(candidates.membership())));
+          .ifPresent(reason ->
+              rejectBootstrap(reason, resolver.remoteAccessHint(candidates.membership())));
     }
     try (ApiClient manager = resolver.localManager()) {
       ExitCode code = previewAndBootstrap(manager, request, trace, cli);

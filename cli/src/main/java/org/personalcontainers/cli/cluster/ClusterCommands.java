@@ -149,16 +149,15 @@ public final class ClusterCommands {
     rows.add("Public address", status.address().map(IpAddress::value).orElse("unknown"));
     status
         .names()
-        .forEach(
-            (name, state) ->
-                rows.add(
-                    name.value(),
-                    switch (state) {
-                      case CURRENT -> "up to date";
-                      case ALIAS -> "not changed: it is a CNAME";
-                      case NOT_OWNED ->
-                          "not changed: to hand it over, add it to ingress.dynamic_dns.adopt";
-                    }));
+        .forEach((name, state) ->
+            rows.add(
+                name.value(),
+                switch (state) {
+                  case CURRENT -> "up to date";
+                  case ALIAS -> "not changed: it is a CNAME";
+                  case NOT_OWNED ->
+                      "not changed: to hand it over, add it to ingress.dynamic_dns.adopt";
+                }));
     status.errors().forEach(error -> rows.add("Error", error));
     return List.of(rows.build());
   }
@@ -179,22 +178,20 @@ public final class ClusterCommands {
     var rows = TextTable.builder("NODE", "VERSION", "AVAILABLE", "PACKAGE UPDATES", "REBOOT");
     status
         .updates()
-        .forEach(
-            (node, it) ->
-                rows.add(
-                    node.value(),
-                    it.installed(),
-                    it.available().equals(it.installed()) ? "-" : it.available(),
-                    String.valueOf(it.packages()),
-                    it.rebootRequired() ? "required" : "-"));
+        .forEach((node, it) ->
+            rows.add(
+                node.value(),
+                it.installed(),
+                it.available().equals(it.installed()) ? "-" : it.available(),
+                String.valueOf(it.packages()),
+                it.rebootRequired() ? "required" : "-"));
     var notes = TextTable.builder();
     notes.add(
         status
             .settings()
             .window()
-            .map(
-                window ->
-                    "Maintenance window: %s (%s)".formatted(window, status.settings().timeZone()))
+            .map(window ->
+                "Maintenance window: %s (%s)".formatted(window, status.settings().timeZone()))
             .orElse(
                 "To install OS updates automatically, run: pcctl cluster window \"Sun 04:00\""));
     if (status.migrationPending()) {

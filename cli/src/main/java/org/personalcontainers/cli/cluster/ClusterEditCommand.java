@@ -175,14 +175,12 @@ final class ClusterEditCommand {
     return environment
         .variable("VISUAL")
         .or(() -> environment.variable("EDITOR"))
-        .orElseGet(
-            () ->
-                List.of("/usr/bin/editor", "/usr/bin/nano", "/usr/bin/vi").stream()
-                    .filter(path -> Files.isExecutable(Path.of(path)))
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            CliException.invalidInput(
-                                "no editor found; set the EDITOR environment variable")));
+        .orElseGet(() ->
+            List.of("/usr/bin/editor", "/usr/bin/nano", "/usr/bin/vi").stream()
+                .filter(path -> Files.isExecutable(Path.of(path)))
+                .findFirst()
+                .orElseThrow(() ->
+                    CliException.invalidInput(
+                        "no editor found; set the EDITOR environment variable")));
   }
 }

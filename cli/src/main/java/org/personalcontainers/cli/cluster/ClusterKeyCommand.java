@@ -204,9 +204,8 @@ final class ClusterKeyCommand {
     return client.send(ClusterApi.LIST_JOIN_KEYS).keys().stream()
         .filter(key -> key.id().value().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                    "no such key: \"" + id + "\"\nTo list keys, run: pcctl cluster key ls"));
+        .orElseThrow(() ->
+            CliException.invalidInput(
+                "no such key: \"" + id + "\"\nTo list keys, run: pcctl cluster key ls"));
   }
 }

@@ -84,12 +84,11 @@ record RecoveryText(RecoveryDiagnosis diagnosis) {
     warnings.addAll(diagnosis.warnings());
     diagnosis
         .volumes()
-        .forEach(
-            volume ->
-                volume
-                    .warnings()
-                    .forEach(
-                        warning -> warnings.add("volume \"" + volume.volume() + "\": " + warning)));
+        .forEach(volume ->
+            volume
+                .warnings()
+                .forEach(
+                    warning -> warnings.add("volume \"" + volume.volume() + "\": " + warning)));
     String workers =
         diagnosis.nodes().stream()
             .filter(node -> node.removed() && !node.manager())

@@ -38,9 +38,8 @@ final class SupportBundle {
       source
           .get()
           .files()
-          .forEach(
-              (name, text) ->
-                  files.put(directory + "/" + name.replaceAll("[^\\w.-]|\\.\\.", "_"), text));
+          .forEach((name, text) ->
+              files.put(directory + "/" + name.replaceAll("[^\\w.-]|\\.\\.", "_"), text));
     } catch (CliException e) {
       console.warn("the bundle does not contain " + directory + ": " + e.getMessage());
     }

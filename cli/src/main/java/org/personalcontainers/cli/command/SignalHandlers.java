@@ -8,24 +8,22 @@ public final class SignalHandlers {
 
   /** Returns a handler that runs the action on a new thread. */
   public static Object handler(Runnable action) {
-    return invoke(
-        () ->
-            Proxy.newProxyInstance(
-                SignalHandlers.class.getClassLoader(),
-                new Class<?>[] {Class.forName("sun.misc.SignalHandler")},
-                (_, _, _) -> {
-                  action.run();
-                  return null;
-                }));
+    return invoke(() ->
+        Proxy.newProxyInstance(
+            SignalHandlers.class.getClassLoader(),
+            new Class<?>[] {Class.forName("sun.misc.SignalHandler")},
+            (_, _, _) -> {
+              action.run();
+              return null;
+            }));
   }
 
   /** Installs a signal handler and returns the previous one. */
   public static Object setHandler(String name, Object handler) {
-    return invoke(
-        () ->
-            signal()
-                .getMethod("handle", signal(), Class.forName("sun.misc.SignalHandler"))
-                .invoke(null, signal(name), handler));
+    return invoke(() ->
+        signal()
+            .getMethod("handle", signal(), Class.forName("sun.misc.SignalHandler"))
+            .invoke(null, signal(name), handler));
   }
 
   public static void raise(String name) {

@@ -50,11 +50,11 @@ public record ExecCommand(boolean isApp) {
         CliCommand.api(synopsis())
             .description(
                 """
-            Works like docker exec, and exits with the exit code of the command. Options must come
-            before the name. By default, the command runs in the running replica with the lowest
-            number. If pcctl ends first, the command receives SIGHUP. --output applies only to
-            --dry-run.
-            """)
+                Works like docker exec, and exits with the exit code of the command. Options must come
+                before the name. By default, the command runs in the running replica with the lowest
+                number. If pcctl ends first, the command receives SIGHUP. --output applies only to
+                --dry-run.
+                """)
             .examples(
                 isApp
                     ? List.of(

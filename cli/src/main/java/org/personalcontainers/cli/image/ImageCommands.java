@@ -72,12 +72,11 @@ public final class ImageCommands {
           HumanDurations.format(Duration.between(image.pushedAt(), Instant.now()).abs()),
           list.used().contains(image.name()) ? "yes" : "no",
           list.nodes().keySet().stream()
-              .map(
-                  node ->
-                      node
-                          + list.find(node, image.name())
-                              .map(ImageCommands::remark)
-                              .orElse(" (Missing)"))
+              .map(node ->
+                  node
+                      + list.find(node, image.name())
+                          .map(ImageCommands::remark)
+                          .orElse(" (Missing)"))
               .collect(Collectors.joining(", ")));
     }
     return cli.print(
@@ -85,13 +84,12 @@ public final class ImageCommands {
         rows.build(),
         new TextTable(
             list.nodes().entrySet().stream()
-                .flatMap(
-                    node ->
-                        node
-                            .getValue()
-                            .error()
-                            .map(error -> List.of(node.getKey() + ": " + error))
-                            .stream())
+                .flatMap(node ->
+                    node
+                        .getValue()
+                        .error()
+                        .map(error -> List.of(node.getKey() + ": " + error))
+                        .stream())
                 .toList()));
   }
 

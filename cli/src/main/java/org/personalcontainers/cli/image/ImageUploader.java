@@ -146,11 +146,9 @@ public record ImageUploader(ApiClient client, CliConsole console) {
       for (ContentHash hash : missing) {
         byte[] content =
             Optional.ofNullable(chunks.remove(hash))
-                .orElseThrow(
-                    () ->
-                        CliException.failed(
-                                "a node lacks a part of the image that was already sent")
-                            .withHint("try again"))
+                .orElseThrow(() ->
+                    CliException.failed("a node lacks a part of the image that was already sent")
+                        .withHint("try again"))
                 .read();
         client.send(
             WorkloadApi.PUSH_IMAGE_CHUNK.call(new PushedImage.Chunk(GzipCodec.encode(content))));

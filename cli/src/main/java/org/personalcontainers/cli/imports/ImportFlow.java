@@ -170,15 +170,13 @@ public final class ImportFlow {
       Path marker = switchOver(plan, images);
       ExitCode code = start(marker, Optional.of(stoppedAt));
       images.keySet().stream()
-          .filter(
-              service ->
-                  !plan.images().variables().containsKey(service)
-                      && PushedImage.isPushed(String.valueOf(images.get(service))))
-          .forEach(
-              service ->
-                  cli.hint(
-                      "Before you deploy the file again, set the image of service %s to %s"
-                          .formatted(service, images.get(service))));
+          .filter(service ->
+              !plan.images().variables().containsKey(service)
+                  && PushedImage.isPushed(String.valueOf(images.get(service))))
+          .forEach(service ->
+              cli.hint(
+                  "Before you deploy the file again, set the image of service %s to %s"
+                      .formatted(service, images.get(service))));
       return code;
     } finally {
       attached.forEach(RemotePath.Use::close);

@@ -169,10 +169,8 @@ record ImportPlan(
     for (MountCopy copy : mounts.copies()) {
       long limit =
           VolumeMount.all(original.file(), preview.stack()).stream()
-              .filter(
-                  it ->
-                      StorageChoices.sourceOf(it.service().name(), it.mount())
-                          .equals(copy.source()))
+              .filter(it ->
+                  StorageChoices.sourceOf(it.service().name(), it.mount()).equals(copy.source()))
               .flatMap(it -> it.limitBytes().stream())
               .findFirst()
               .orElse(BlockVolumeGroup.DEFAULT_LIMIT_BYTES);
@@ -225,14 +223,13 @@ record ImportPlan(
     var imageRows = TextTable.builder("SERVICE", "IMAGE");
     images
         .byService()
-        .forEach(
-            (service, image) ->
-                imageRows.add(
-                    service,
-                    image
-                        .inRegistry()
-                        .map(ImageReference::abbreviated)
-                        .orElse(image.name() + ", pushed from the host")));
+        .forEach((service, image) ->
+            imageRows.add(
+                service,
+                image
+                    .inRegistry()
+                    .map(ImageReference::abbreviated)
+                    .orElse(image.name() + ", pushed from the host")));
     var rows = TextTable.builder("SOURCE", "MOUNT", "SIZE", "FILES", "COPIED AS", "STORAGE");
     for (MountCopy copy : mounts.copies()) {
       rows.add(

@@ -104,17 +104,15 @@ record MountCopier(Invocation cli, SourceProject project, StackName stack, Pendi
     List<String> variables = new ArrayList<>();
     container
         .environment()
-        .forEach(
-            (name, value) ->
-                variables.add(
-                    name.matches("(POSTGRES|MARIADB|MYSQL|MONGO)_\\w+_FILE")
-                            && value.startsWith("/")
-                        ? name.replaceFirst("_FILE$", "=")
-                            + project
-                                .host()
-                                .run("read " + value, "read_in_container", container.id(), value)
-                                .stripTrailing()
-                        : name + "=" + value));
+        .forEach((name, value) ->
+            variables.add(
+                name.matches("(POSTGRES|MARIADB|MYSQL|MONGO)_\\w+_FILE") && value.startsWith("/")
+                    ? name.replaceFirst("_FILE$", "=")
+                        + project
+                            .host()
+                            .run("read " + value, "read_in_container", container.id(), value)
+                            .stripTrailing()
+                    : name + "=" + value));
     variables.removeIf(variable -> variable.contains("\n"));
     return variables;
   }

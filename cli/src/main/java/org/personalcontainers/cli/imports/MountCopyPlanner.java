@@ -85,11 +85,10 @@ final class MountCopyPlanner {
           file.services().values().stream()
               .filter(it -> it.name().value().equals(container.service()))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      differs(
-                          "the file does not enable service " + container.service(),
-                          "add its --profile, or " + APPLY_FILE));
+              .orElseThrow(() ->
+                  differs(
+                      "the file does not enable service " + container.service(),
+                      "add its --profile, or " + APPLY_FILE));
       requireMounts(service, container);
       container.mounts().forEach(mount -> add(service, container, mount));
     }
@@ -107,21 +106,17 @@ final class MountCopyPlanner {
     Map<String, Path> onHost = new TreeMap<>();
     external.forEach(source -> onHost.put(source, Path.of(source)));
     copies.forEach((source, copy) -> onHost.put(source, Path.of(copy.path())));
-    onHost.forEach(
-        (outer, directory) ->
-            onHost.forEach(
-                (inner, path) -> {
-                  if (path.startsWith(directory)
-                      && !inCluster(outer)
-                          .resolve(directory.relativize(path))
-                          .equals(inCluster(inner))) {
-                    throw CliException.invalidInput(
-                            "%s and %s share files on the host, but would not in the cluster"
-                                .formatted(outer, inner))
-                        .withHint(
-                            "write both as relative or both as absolute paths in the compose file, and leave both or neither external");
-                  }
-                }));
+    onHost.forEach((outer, directory) ->
+        onHost.forEach((inner, path) -> {
+          if (path.startsWith(directory)
+              && !inCluster(outer).resolve(directory.relativize(path)).equals(inCluster(inner))) {
+            throw CliException.invalidInput(
+                    "%s and %s share files on the host, but would not in the cluster"
+                        .formatted(outer, inner))
+                .withHint(
+                    "write both as relative or both as absolute paths in the compose file, and leave both or neither external");
+          }
+        }));
   }
 
   /** Returns a path that contains that of another source only if its data does. */
@@ -272,12 +267,11 @@ final class MountCopyPlanner {
     return BackupLabels.of(service)
         .database()
         .or(() -> DatabaseEngine.ofImage(container.imageName()))
-        .filter(
-            engine ->
-                usesDumps
-                    && container.mounts().stream()
-                        .filter(it -> engine.isDataDirectory(it.target(), container.environment()))
-                        .max(Comparator.comparingInt(it -> it.target().length()))
-                        .equals(Optional.of(mount)));
+        .filter(engine ->
+            usesDumps
+                && container.mounts().stream()
+                    .filter(it -> engine.isDataDirectory(it.target(), container.environment()))
+                    .max(Comparator.comparingInt(it -> it.target().length()))
+                    .equals(Optional.of(mount)));
   }
 }

@@ -74,14 +74,12 @@ record SourceContainer(DockerJson json) {
   List<Mount> mounts() {
     return json.items("Mounts").stream()
         .filter(mount -> Set.of("bind", "volume").contains(mount.text("Type")))
-        .map(
-            mount ->
-                new Mount(
-                    StorageChoices.normalize(mount.text("Destination")),
-                    mount.text("Source"),
-                    Optional.of(mount.text("Name"))
-                        .filter(_ -> mount.text("Type").equals("volume")),
-                    mount.isTrue("RW")))
+        .map(mount ->
+            new Mount(
+                StorageChoices.normalize(mount.text("Destination")),
+                mount.text("Source"),
+                Optional.of(mount.text("Name")).filter(_ -> mount.text("Type").equals("volume")),
+                mount.isTrue("RW")))
         .toList();
   }
 

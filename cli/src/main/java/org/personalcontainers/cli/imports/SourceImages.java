@@ -69,15 +69,12 @@ record SourceImages(
   private static Optional<ImageReference> withDigest(ImageReference named, DockerJson image) {
     return image.texts("RepoDigests").stream()
         .flatMap(text -> ImageReference.parse(text).stream())
-        .filter(
-            it ->
-                it.registry().equals(named.registry())
-                    && it.repository().equals(named.repository()))
+        .filter(it ->
+            it.registry().equals(named.registry()) && it.repository().equals(named.repository()))
         .flatMap(it -> it.digest().stream())
         .findFirst()
-        .map(
-            digest ->
-                named.digest().isPresent() ? named : named.withTag(named.tag()).withDigest(digest));
+        .map(digest ->
+            named.digest().isPresent() ? named : named.withTag(named.tag()).withDigest(digest));
   }
 
   /** Returns the services whose image is in no registry. */
@@ -103,33 +100,30 @@ record SourceImages(
   Map<String, ImageReference> push(
       ImageUploader uploader, Set<String> unavailable, Map<Image, ImageReference> pushed) {
     Map<String, ImageReference> references = new TreeMap<>();
-    byService.forEach(
-        (service, image) ->
-            references.put(
-                service,
-                image
-                    .inRegistry()
-                    .filter(it -> !unavailable.contains(it.value()))
-                    .orElseGet(
-                        () ->
-                            pushed.computeIfAbsent(
-                                image,
-                                _ ->
-                                    uploader.push(
-                                        image.name(),
-                                        archive -> project.host().saveImage(image.id(), archive),
-                                        image.name(),
-                                        false)))));
+    byService.forEach((service, image) ->
+        references.put(
+            service,
+            image
+                .inRegistry()
+                .filter(it -> !unavailable.contains(it.value()))
+                .orElseGet(() ->
+                    pushed.computeIfAbsent(
+                        image,
+                        _ ->
+                            uploader.push(
+                                image.name(),
+                                archive -> project.host().saveImage(image.id(), archive),
+                                image.name(),
+                                false)))));
     return references;
   }
 
   /** Returns the variables of the services that have a build key. */
   VariableValues built(Map<String, ImageReference> references) {
     Map<String, String> values = new TreeMap<>();
-    references.forEach(
-        (service, image) ->
-            Optional.ofNullable(variables.get(service))
-                .ifPresent(variable -> values.put(variable.value(), image.value())));
+    references.forEach((service, image) ->
+        Optional.ofNullable(variables.get(service))
+            .ifPresent(variable -> values.put(variable.value(), image.value())));
     return VariableValues.plain(values);
   }
 
@@ -138,10 +132,9 @@ record SourceImages(
     String items =
         file.services().values().stream()
             .filter(service -> !variables.containsKey(service.name().value()))
-            .map(
-                service ->
-                    ImportedImages.item(
-                        service, Objects.requireNonNull(references.get(service.name().value()))))
+            .map(service ->
+                ImportedImages.item(
+                    service, Objects.requireNonNull(references.get(service.name().value()))))
             .collect(Collectors.joining(" "));
     return VariableValues.merge(
         built(references), VariableValues.plain(Map.of(ImportedImages.VARIABLE.value(), items)));

@@ -58,11 +58,10 @@ record SourceProject(
         name.filter(projects::contains)
             .or(() -> Optional.of(projects.getFirst()).filter(_ -> projects.size() == 1))
             .filter(it -> it.matches("\\w[\\w-]*"))
-            .orElseThrow(
-                () ->
-                    CliException.invalidInput(
-                            absolute + " has the projects " + String.join(", ", projects))
-                        .withHint("choose one with --name"));
+            .orElseThrow(() ->
+                CliException.invalidInput(
+                        absolute + " has the projects " + String.join(", ", projects))
+                    .withHint("choose one with --name"));
     List<SourceContainer> own =
         all.stream().filter(it -> it.label("project").equals(project)).toList();
     if (own.stream().anyMatch(it -> it.isOneOff() && it.isRunning())

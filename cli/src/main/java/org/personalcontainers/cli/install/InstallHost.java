@@ -212,10 +212,9 @@ final class InstallHost implements AutoCloseable {
   private static String value(Output output, String key) {
     return output.values(key).stream()
         .findFirst()
-        .orElseThrow(
-            () ->
-                CliException.failed(
-                    "the machine did not report its " + key + "\nCheck the user's login shell."));
+        .orElseThrow(() ->
+            CliException.failed(
+                "the machine did not report its " + key + "\nCheck the user's login shell."));
   }
 
   @Override

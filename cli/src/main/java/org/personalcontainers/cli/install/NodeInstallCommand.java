@@ -133,10 +133,9 @@ public final class NodeInstallCommand {
 
   private static Optional<ExistingCluster> findCluster(Optional<ApiClient> client) {
     try {
-      return client.flatMap(
-          api ->
-              api.find(ClusterApi.GET_CLUSTER.call())
-                  .map(info -> new ExistingCluster.ThroughApi(info.cluster(), api)));
+      return client.flatMap(api ->
+          api.find(ClusterApi.GET_CLUSTER.call())
+              .map(info -> new ExistingCluster.ThroughApi(info.cluster(), api)));
     } catch (CliException e) {
       throw e.withHint("To prepare a new cluster instead, add " + NEW_CLUSTER + " NAME");
     }
@@ -160,11 +159,10 @@ public final class NodeInstallCommand {
   private static ExitCode printUserData(Invocation cli, Optional<ExistingCluster> cluster) {
     PackageSource.Repository repository =
         PackageSource.repository(cli, cli.console().environment())
-            .orElseThrow(
-                () ->
-                    CliException.invalidInput(
-                        "--cloud-init needs an apt repository, and this build of pcctl has no"
-                            + " default\nPass --repository URL, or install over SSH."));
+            .orElseThrow(() ->
+                CliException.invalidInput(
+                    "--cloud-init needs an apt repository, and this build of pcctl has no"
+                        + " default\nPass --repository URL, or install over SSH."));
     Optional<Subnet> subnet = option(cli, SUBNET, Subnet::parse);
     List<AgentAddress> managers = values(cli, MANAGER).map(AgentAddress::parse).toList();
     ClusterName name =
@@ -178,12 +176,11 @@ public final class NodeInstallCommand {
             ? "# This is a dry run. No join key was created."
             : cluster
                 .map(existing -> existing.createJoinFile(Optional.empty()))
-                .orElseGet(
-                    () ->
-                        InstallFiles.joinFile(
-                            name,
-                            InstallFiles.newKey().reveal(),
-                            managers.isEmpty() ? List.of(InstallFiles.THIS_NODE) : managers));
+                .orElseGet(() ->
+                    InstallFiles.joinFile(
+                        name,
+                        InstallFiles.newKey().reveal(),
+                        managers.isEmpty() ? List.of(InstallFiles.THIS_NODE) : managers));
     String userData = InstallFiles.userData(joinFile, repository, subnet);
     if (cli.printsTables()) {
       cli.out().print(userData);
@@ -201,15 +198,15 @@ public final class NodeInstallCommand {
   private static String nextStep(ClusterName name, boolean exists, List<AgentAddress> managers) {
     if (exists) {
       return """
-          Machines that boot with this user-data within 24 hours join cluster %s automatically.
-          For a later machine, run: pcctl node admit NODE
-          """
+      Machines that boot with this user-data within 24 hours join cluster %s automatically.
+      For a later machine, run: pcctl node admit NODE
+      """
           .formatted(name);
     }
     return """
-        This user-data is for the new cluster %s%s.
-        When cloud-init has finished on all machines, run on %s: sudo pcctl cluster bootstrap
-        """
+    This user-data is for the new cluster %s%s.
+    When cloud-init has finished on all machines, run on %s: sudo pcctl cluster bootstrap
+    """
         .formatted(
             name,
             managers.isEmpty() ? ", with one node. For more nodes, list each with " + MANAGER : "",

@@ -60,12 +60,11 @@ sealed interface PackageSource {
     return repository(cli, environment)
         .<PackageSource>map(repository -> repository)
         .or(() -> environment.variable("PCCTL_CHECKOUT").map(Path::of).map(PackageSource::built))
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                    "no packages to install: this build of pcctl has no default repository\n"
-                        + "Pass a directory with the .deb files (--packages DIR), or an apt"
-                        + " repository (--repository URL)."));
+        .orElseThrow(() ->
+            CliException.invalidInput(
+                "no packages to install: this build of pcctl has no default repository\n"
+                    + "Pass a directory with the .deb files (--packages DIR), or an apt"
+                    + " repository (--repository URL)."));
   }
 
   static Optional<Repository> repository(Invocation cli, CliEnvironment environment) {
@@ -101,13 +100,11 @@ sealed interface PackageSource {
   private static LocalFiles findFiles(List<Path> directories, Path location, String hint) {
     return new LocalFiles(
         Stream.of("personal-containers-agent", "personal-containers-manager", "pcctl")
-            .map(
-                name ->
-                    newest(name, directories)
-                        .orElseThrow(
-                            () ->
-                                CliException.invalidInput(
-                                    "no " + name + "_*.deb in " + location + "\n" + hint)))
+            .map(name ->
+                newest(name, directories)
+                    .orElseThrow(() ->
+                        CliException.invalidInput(
+                            "no " + name + "_*.deb in " + location + "\n" + hint)))
             .toList());
   }
 

@@ -148,11 +148,10 @@ final class SshInstallation implements AutoCloseable {
       target.host.useSudoPassword(
           settings
               .sudoPassword()
-              .orElseThrow(
-                  () ->
-                      CliException.failed(
-                          "sudo requires a password\nRun the command in a terminal, or use "
-                              + SshOptions.PASSWORD_STDIN)));
+              .orElseThrow(() ->
+                  CliException.failed(
+                      "sudo requires a password\nRun the command in a terminal, or use "
+                          + SshOptions.PASSWORD_STDIN)));
     } catch (CliException e) {
       if (!console.isTerminal()) {
         throw e;
@@ -308,9 +307,8 @@ final class SshInstallation implements AutoCloseable {
     List<NodeList.PendingNode> pending = joining.isEmpty() ? List.of() : cluster.nodes().pending();
     List<Target> needKey =
         joining.stream()
-            .filter(
-                target ->
-                    target.facts().joinFile().isEmpty() || findPending(target, pending).isEmpty())
+            .filter(target ->
+                target.facts().joinFile().isEmpty() || findPending(target, pending).isEmpty())
             .toList();
     print("Cluster:  " + cluster.name() + " (exists)");
     install(
@@ -345,16 +343,15 @@ final class SshInstallation implements AutoCloseable {
     }
     Optional<String> text =
         active().stream().anyMatch(needsJoinFile) ? Optional.of(joinFile.get()) : Optional.empty();
-    inParallel(
-        target -> {
-          if (!target.changes.isEmpty()) {
-            target.host.install(
-                Optional.of(settings.packages()).filter(_ -> !target.facts().hasPackages()),
-                text.filter(_ -> needsJoinFile.test(target)),
-                target::show);
-            target.show("Installed");
-          }
-        });
+    inParallel(target -> {
+      if (!target.changes.isEmpty()) {
+        target.host.install(
+            Optional.of(settings.packages()).filter(_ -> !target.facts().hasPackages()),
+            text.filter(_ -> needsJoinFile.test(target)),
+            target::show);
+        target.show("Installed");
+      }
+    });
   }
 
   private static void requireNoOtherCluster(Target target, ClusterName cluster) {

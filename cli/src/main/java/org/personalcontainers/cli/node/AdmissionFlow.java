@@ -75,9 +75,8 @@ record AdmissionFlow(
     ClusterStatus status =
         UnreachableRetry.call(console, () -> client.send(MonitoringApi.GET_STATUS));
     status.health().findings().stream()
-        .filter(
-            finding ->
-                finding.code() == FindingCode.VOLUME_NOT_REPLICATED && status.nodes().size() >= 3)
+        .filter(finding ->
+            finding.code() == FindingCode.VOLUME_NOT_REPLICATED && status.nodes().size() >= 3)
         .forEach(finding -> console.warn(finding.message() + "\n" + finding.remedy()));
     return ExitCode.SUCCESS;
   }
@@ -112,13 +111,12 @@ record AdmissionFlow(
     return client.send(ClusterApi.LIST_NODES).pending().stream()
         .filter(pendingNode -> pendingNode.name().value().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                    "no pending join request from node \""
-                        + name
-                        + "\"\n"
-                        + "A new or reinstalled machine needs join.yml with a join key; see docs/guides/nodes.md.\n"
-                        + "To list pending nodes, run: pcctl node ls; to see why the request is missing, run on that node: journalctl -u personal-containers-agent"));
+        .orElseThrow(() ->
+            CliException.invalidInput(
+                "no pending join request from node \""
+                    + name
+                    + "\"\n"
+                    + "A new or reinstalled machine needs join.yml with a join key; see docs/guides/nodes.md.\n"
+                    + "To list pending nodes, run: pcctl node ls; to see why the request is missing, run on that node: journalctl -u personal-containers-agent"));
   }
 }

@@ -34,18 +34,18 @@ public enum MaintenanceCommand {
               CliCommand.change("pcctl node reboot NODE [OPTIONS]")
                   .description(
                       """
-            Checks that the cluster can do without the node, drains it, reboots it, and waits until
-            its volumes have healed.
-            """)
+                      Checks that the cluster can do without the node, drains it, reboots it, and waits until
+                      its volumes have healed.
+                      """)
                   .examples("pcctl node reboot pi2")
                   .argument("NODE", "Node name");
           case REBOOT_CLUSTER ->
               CliCommand.change("pcctl cluster reboot [OPTIONS]")
                   .description(
                       """
-            Drains and reboots one node at a time, the leader last. It stops at the first failure;
-            "pcctl operation retry" resumes it.
-            """)
+                      Drains and reboots one node at a time, the leader last. It stops at the first failure;
+                      "pcctl operation retry" resumes it.
+                      """)
                   .examples("pcctl cluster reboot --dry-run", "pcctl cluster reboot");
           case SHUTDOWN ->
               CliCommand.change("pcctl cluster shutdown [--timeout SECONDS] [OPTIONS]")
@@ -65,10 +65,10 @@ public enum MaintenanceCommand {
               CliCommand.change("pcctl cluster upgrade [--os] [--to VERSION] [OPTIONS]")
                   .description(
                       """
-            Installs Personal Containers from the nodes' apt repository, on one drained node at a
-            time. It stops at the first failure; "pcctl operation retry" resumes it. Until it has
-            finished, --to with the previous version rolls it back.
-            """)
+                      Installs Personal Containers from the nodes' apt repository, on one drained node at a
+                      time. It stops at the first failure; "pcctl operation retry" resumes it. Until it has
+                      finished, --to with the previous version rolls it back.
+                      """)
                   .examples(
                       "pcctl cluster upgrade",
                       "pcctl cluster upgrade --os",
@@ -79,9 +79,9 @@ public enum MaintenanceCommand {
               CliCommand.change("pcctl cluster rebalance [OPTIONS]")
                   .description(
                       """
-            Replicas spread by themselves after a node has returned. This command also moves single
-            tasks and block volumes from the nodes that have the most.
-            """)
+                      Replicas spread by themselves after a node has returned. This command also moves single
+                      tasks and block volumes from the nodes that have the most.
+                      """)
                   .examples("pcctl cluster rebalance --dry-run", "pcctl cluster rebalance");
         };
     if (this != REBALANCE && this != SHUTDOWN) {

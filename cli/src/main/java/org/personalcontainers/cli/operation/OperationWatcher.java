@@ -111,34 +111,30 @@ public record OperationWatcher(Invocation cli) {
         continues =
             items.stream().anyMatch(it -> it.state() == Operation.State.RUNNING)
                 && items.stream()
-                    .allMatch(
-                        item ->
-                            approve(
-                                item,
-                                progress,
-                                approval ->
-                                    confirmed
-                                        && approval.operation().equals(Optional.of(item.id()))));
+                    .allMatch(item ->
+                        approve(
+                            item,
+                            progress,
+                            approval ->
+                                confirmed && approval.operation().equals(Optional.of(item.id()))));
         Duration now = Duration.ofNanos(System.nanoTime());
         for (OperationList.Item item : items) {
           Stream.concat(
                   item.finishedParts().stream(),
                   Stream.of(BackupProgressText.result(item))
                       .filter(_ -> item.state() != Operation.State.RUNNING))
-              .forEach(
-                  line ->
-                      finished.add(
-                          TerminalSanitizer.sanitize(BackupProgressText.name(item) + ": " + line)));
+              .forEach(line ->
+                  finished.add(
+                      TerminalSanitizer.sanitize(BackupProgressText.name(item) + ": " + line)));
         }
         if (cli.console().isTerminal()) {
           progress.showLines(
               items.stream()
-                  .map(
-                      it ->
-                          new ProgressDisplay.Line(
-                              BackupProgressText.name(it),
-                              width,
-                              TerminalSanitizer.sanitize(text.status(it, now))))
+                  .map(it ->
+                      new ProgressDisplay.Line(
+                          BackupProgressText.name(it),
+                          width,
+                          TerminalSanitizer.sanitize(text.status(it, now))))
                   .toList());
         } else {
           progress.show(List.copyOf(finished));
@@ -158,11 +154,10 @@ public record OperationWatcher(Invocation cli) {
     return all.stream()
         .filter(it -> it.id().equals(old.id()))
         .findFirst()
-        .orElseGet(
-            () ->
-                old.state() == Operation.State.RUNNING
-                    ? cli.send(ControlApi.GET_OPERATION.with(ApiParameters.OPERATION, old.id()))
-                    : old);
+        .orElseGet(() ->
+            old.state() == Operation.State.RUNNING
+                ? cli.send(ControlApi.GET_OPERATION.with(ApiParameters.OPERATION, old.id()))
+                : old);
   }
 
   /** Prints the results again on a terminal, because its updating lines are cut off at the edge. */
@@ -173,12 +168,11 @@ public record OperationWatcher(Invocation cli) {
     }
     items.stream()
         .filter(it -> cli.console().isTerminal() || it.state() == Operation.State.RUNNING)
-        .forEach(
-            it ->
-                cli.out()
-                    .println(
-                        TerminalSanitizer.sanitize(
-                            BackupProgressText.name(it) + ": " + BackupProgressText.result(it))));
+        .forEach(it ->
+            cli.out()
+                .println(
+                    TerminalSanitizer.sanitize(
+                        BackupProgressText.name(it) + ": " + BackupProgressText.result(it))));
     cli.out().println(BackupProgressText.summary(items, elapsed));
   }
 

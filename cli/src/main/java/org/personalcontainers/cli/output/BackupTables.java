@@ -78,13 +78,12 @@ public final class BackupTables {
   private static String result(BackupStatus.Result result) {
     return result
             .success()
-            .map(
-                it ->
-                    "%s (%s%s)"
-                        .formatted(
-                            time(it.at()),
-                            HumanDurations.format(Duration.ofSeconds(it.seconds())),
-                            it.sampled() ? ", a sample" : ""))
+            .map(it ->
+                "%s (%s%s)"
+                    .formatted(
+                        time(it.at()),
+                        HumanDurations.format(Duration.ofSeconds(it.seconds())),
+                        it.sampled() ? ", a sample" : ""))
             .orElse("never")
         + (result.failure().isPresent() ? ", then FAILED" : "");
   }

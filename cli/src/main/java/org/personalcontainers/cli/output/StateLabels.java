@@ -44,9 +44,8 @@ public final class StateLabels {
   /** Returns the suffix of a state that a slow node reported earlier. */
   public static String age(Optional<Long> seconds) {
     return seconds
-        .map(
-            age ->
-                " (as of " + HumanDurations.format(Duration.ofSeconds(Math.max(1, age))) + " ago)")
+        .map(age ->
+            " (as of " + HumanDurations.format(Duration.ofSeconds(Math.max(1, age))) + " ago)")
         .orElse("");
   }
 

@@ -116,15 +116,14 @@ public final class SourceCommands {
         .filter(kind -> text.startsWith(kind.label() + "="))
         .findFirst()
         .map(kind -> kind.named(text.split("=", 2)[1]))
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                        "invalid value for %s: \"%s\": expected KIND=NAME".formatted(ALLOW, text))
-                    .withHint(
-                        "the kinds are "
-                            + kinds.stream()
-                                .map(SharedResource.Kind::label)
-                                .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            CliException.invalidInput(
+                    "invalid value for %s: \"%s\": expected KIND=NAME".formatted(ALLOW, text))
+                .withHint(
+                    "the kinds are "
+                        + kinds.stream()
+                            .map(SharedResource.Kind::label)
+                            .collect(Collectors.joining(", "))));
   }
 
   private static SourceList.Login login(String user, CliConsole console) {
@@ -166,14 +165,13 @@ public final class SourceCommands {
             "Accept a rewritten branch, and deploy stacks again that were rolled back or restored",
             FORCE)
         .add(CliOptions.dryRun(), CliOptions.noWait())
-        .runs(
-            cli ->
-                awaitPoll(
-                    cli.sendOrPreview(
-                        WorkloadApi.SYNC_SOURCE
-                            .call(new SourceList.SyncRequest(cli.isSet(FORCE)))
-                            .with(ApiParameters.SOURCE, name(cli))),
-                    cli));
+        .runs(cli ->
+            awaitPoll(
+                cli.sendOrPreview(
+                    WorkloadApi.SYNC_SOURCE
+                        .call(new SourceList.SyncRequest(cli.isSet(FORCE)))
+                        .with(ApiParameters.SOURCE, name(cli))),
+                cli));
   }
 
   private static CliCommand attachCommand() {
@@ -221,13 +219,12 @@ public final class SourceCommands {
         .examples("pcctl source rm home")
         .argument("NAME", "Source name")
         .add(CliOptions.yes(), CliOptions.dryRun())
-        .runs(
-            cli ->
-                UserOptions.remove(
-                    "Source",
-                    cli.argument(0),
-                    WorkloadApi.REMOVE_SOURCE.with(ApiParameters.SOURCE, name(cli)),
-                    cli));
+        .runs(cli ->
+            UserOptions.remove(
+                "Source",
+                cli.argument(0),
+                WorkloadApi.REMOVE_SOURCE.with(ApiParameters.SOURCE, name(cli)),
+                cli));
   }
 
   private static ExitCode awaitPoll(SourceList.Source requested, Invocation cli) {
@@ -265,11 +262,10 @@ public final class SourceCommands {
 
   private static List<String> unfinished(SourceList.Source source) {
     return source.status().stacks().entrySet().stream()
-        .filter(
-            it ->
-                it.getValue().state() == SourceList.State.DEPLOYING
-                    || (it.getValue().state() == SourceList.State.WAITING
-                        && source.status().problem().isEmpty()))
+        .filter(it ->
+            it.getValue().state() == SourceList.State.DEPLOYING
+                || (it.getValue().state() == SourceList.State.WAITING
+                    && source.status().problem().isEmpty()))
         .map(Map.Entry::getKey)
         .toList();
   }

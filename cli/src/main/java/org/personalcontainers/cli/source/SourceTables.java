@@ -32,13 +32,12 @@ final class SourceTables {
       source
           .status()
           .stacks()
-          .forEach(
-              (stack, it) ->
-                  stacks.add(
-                      stack,
-                      name,
-                      SourceList.shortCommit(it.commit()),
-                      StateLabels.ofConstant(it.state().name())));
+          .forEach((stack, it) ->
+              stacks.add(
+                  stack,
+                  name,
+                  SourceList.shortCommit(it.commit()),
+                  StateLabels.ofConstant(it.state().name())));
       source.publicKey().ifPresent(key -> keys.add(name, key));
     }
     return Stream.concat(
@@ -58,13 +57,11 @@ final class SourceTables {
     source
         .status()
         .stacks()
-        .forEach(
-            (name, stack) ->
-                stack
-                    .problem()
-                    .ifPresent(
-                        it ->
-                            lines.add("stack " + name + ": " + it.message() + "\n" + it.remedy())));
+        .forEach((name, stack) ->
+            stack
+                .problem()
+                .ifPresent(
+                    it -> lines.add("stack " + name + ": " + it.message() + "\n" + it.remedy())));
     return lines;
   }
 }

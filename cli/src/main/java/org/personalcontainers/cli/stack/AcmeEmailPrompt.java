@@ -82,13 +82,12 @@ record AcmeEmailPrompt(StackName stack, ApiClient client, CliConsole console) {
   private static String withEmail(EmailAddress email, String yaml) {
     String entry = "email: " + YamlScalars.format(email.value());
     return IngressEditor.withEmail(email, yaml)
-        .orElseThrow(
-            () ->
-                CliException.failed(
-                    "cannot add the email address to cluster.yml automatically; nothing was"
-                        + " changed\n"
-                        + "To add \""
-                        + entry
-                        + "\" under \"ingress:\" yourself, run: pcctl cluster edit"));
+        .orElseThrow(() ->
+            CliException.failed(
+                "cannot add the email address to cluster.yml automatically; nothing was"
+                    + " changed\n"
+                    + "To add \""
+                    + entry
+                    + "\" under \"ingress:\" yourself, run: pcctl cluster edit"));
   }
 }

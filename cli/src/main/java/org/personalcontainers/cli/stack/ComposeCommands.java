@@ -103,17 +103,16 @@ final class ComposeCommands {
     return CliCommand.of("pcctl stack config [FILE|DIRECTORY] [OPTIONS]")
         .description(
             """
-     Prints the file that pcctl stack deploy sends: merged with its override file, and with the files that it includes
-     and extends. Errors in a merged file refer to these lines. Variables are not replaced.
-     """)
+            Prints the file that pcctl stack deploy sends: merged with its override file, and with the files that it includes
+            and extends. Errors in a merged file refer to these lines. Variables are not replaced.
+            """)
         .examples("pcctl stack config", "pcctl stack config blog | cat -n")
         .with(VariableOptions::addTo)
         .optionalArgument("FILE", "Compose file or directory (default: the current directory)")
-        .runs(
-            cli -> {
-              cli.out().print(ProjectLoader.load(cli).text());
-              return ExitCode.SUCCESS;
-            });
+        .runs(cli -> {
+          cli.out().print(ProjectLoader.load(cli).text());
+          return ExitCode.SUCCESS;
+        });
   }
 
   static CliCommand checkCommand() {

@@ -79,18 +79,16 @@ public record ComposeInput(
     String source = cli.findArgument(0).orElse(".");
     return InvalidValueException.ifValid(() -> new StackName(source))
         .filter(_ -> !Files.exists(Path.of(source)) && !StackCatalogue.contains(source))
-        .flatMap(
-            name ->
-                StackCatalogueCommand.query(
-                    WorkloadApi.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
-        .map(
-            entry ->
-                new ComposeInput(
-                    source,
-                    entry.text(Catalogue.Directory.COMPOSE).getBytes(StandardCharsets.UTF_8),
-                    Optional.empty(),
-                    Optional.of(source),
-                    entry::file))
+        .flatMap(name ->
+            StackCatalogueCommand.query(
+                WorkloadApi.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
+        .map(entry ->
+            new ComposeInput(
+                source,
+                entry.text(Catalogue.Directory.COMPOSE).getBytes(StandardCharsets.UTF_8),
+                Optional.empty(),
+                Optional.of(source),
+                entry::file))
         .orElseGet(() -> of(source, cli.console().in()));
   }
 
@@ -209,10 +207,9 @@ public record ComposeInput(
     String text =
         explicitName
             .or(this::defaultName)
-            .orElseThrow(
-                () ->
-                    CliException.invalidInput(
-                        "a stack name is required\nSpecify one with --name NAME"));
+            .orElseThrow(() ->
+                CliException.invalidInput(
+                    "a stack name is required\nSpecify one with --name NAME"));
     return CliOptions.parse(text, StackName::new, "Specify another name with --name NAME");
   }
 
@@ -245,11 +242,9 @@ public record ComposeInput(
   Optional<String> findText(LocalFilePath path) {
     return Optional.of(path)
         .filter(it -> Files.exists(resolve(it)))
-        .map(
-            it ->
-                new String(
-                    read(new RequiredFile(it, RequiredFile.Use.ENVIRONMENT)),
-                    StandardCharsets.UTF_8));
+        .map(it ->
+            new String(
+                read(new RequiredFile(it, RequiredFile.Use.ENVIRONMENT)), StandardCharsets.UTF_8));
   }
 
   private Path resolve(LocalFilePath path) {

@@ -154,13 +154,10 @@ public record InspectionCommands(StackKind kind) {
         .forEach((name, value) -> rows.add("# Setting:", name + "=" + value.replace("\n", "\\n")));
     details
         .overrides()
-        .forEach(
-            (service, change) -> {
-              change
-                  .replicas()
-                  .ifPresent(count -> rows.add(override(service, "replicas: " + count)));
-              change.image().ifPresent(image -> rows.add(override(service, "image: " + image)));
-            });
+        .forEach((service, change) -> {
+          change.replicas().ifPresent(count -> rows.add(override(service, "replicas: " + count)));
+          change.image().ifPresent(image -> rows.add(override(service, "image: " + image)));
+        });
     if (ComposeYaml.settings(details.text(), VariableValues.NONE).stream()
         .anyMatch(StackSetting::isPassword)) {
       rows.add("# Note:", "To read its passwords: pcctl stack password " + details.name());

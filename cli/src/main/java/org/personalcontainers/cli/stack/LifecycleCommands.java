@@ -164,17 +164,14 @@ public record LifecycleCommands(StackKind kind) {
     Optional<String> revision = cli.option("--to");
     BackupList.Item backup =
         cli.send(StorageApi.LIST_BACKUPS).backups().stream()
-            .filter(
-                it ->
-                    it.stack().equals(Optional.of(name))
-                        && it.reason() == BackupAction.Reason.UPDATE)
+            .filter(it ->
+                it.stack().equals(Optional.of(name)) && it.reason() == BackupAction.Reason.UPDATE)
             .filter(it -> revision.isEmpty() || it.revision().map(String::valueOf).equals(revision))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    CliException.failed(
-                        "stack %s has no backup from before an update%s\nTo choose another backup, run: pcctl backup history %1$s"
-                            .formatted(name, revision.map(" of revision "::concat).orElse(""))));
+            .orElseThrow(() ->
+                CliException.failed(
+                    "stack %s has no backup from before an update%s\nTo choose another backup, run: pcctl backup history %1$s"
+                        .formatted(name, revision.map(" of revision "::concat).orElse(""))));
     int saved = backup.revision().orElseThrow();
     if (revision.isEmpty()
         && cli

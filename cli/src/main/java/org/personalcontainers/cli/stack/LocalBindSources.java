@@ -28,11 +28,10 @@ record LocalBindSources(ComposeInput compose, CliConsole console) {
     try {
       return compose
           .directory()
-          .map(
-              directory ->
-                  source.value().startsWith("~")
-                      ? home().resolve("." + source.value().substring(1))
-                      : directory.resolve(source.value()))
+          .map(directory ->
+              source.value().startsWith("~")
+                  ? home().resolve("." + source.value().substring(1))
+                  : directory.resolve(source.value()))
           .map(path -> path.toAbsolutePath().normalize());
     } catch (InvalidPathException e) {
       throw CliException.invalidInput(

@@ -29,14 +29,12 @@ record LocalBindUploads(
             BindSourceUploader.scan(
                 mount, new LocalBindSources(compose.orElseThrow(), flow.cli().console()));
         var differences = uploader.compare(piece -> send(flow, piece));
-        differences.forEach(
-            (path, kind) ->
-                flow.cli()
-                    .console()
-                    .err()
-                    .println(
-                        (kind == UploadResult.Difference.NEW ? "Add        " : "Overwrite  ")
-                            + path));
+        differences.forEach((path, kind) ->
+            flow.cli()
+                .console()
+                .err()
+                .println(
+                    (kind == UploadResult.Difference.NEW ? "Add        " : "Overwrite  ") + path));
         overwritten += Collections.frequency(differences.values(), UploadResult.Difference.CHANGED);
         if (!differences.isEmpty()) {
           uploaders.add(uploader);
@@ -88,11 +86,10 @@ record LocalBindUploads(
   DeployStackResult withSync(DeployStackResult plan) {
     return plan.withMounts(
         plan.mounts().stream()
-            .map(
-                mount ->
-                    mount.action() == BindMapping.Action.KEEP && flow.cli().isSet(SYNC)
-                        ? new BindMapping(mount.source(), BindMapping.Action.UPLOAD, mount.path())
-                        : mount)
+            .map(mount ->
+                mount.action() == BindMapping.Action.KEEP && flow.cli().isSet(SYNC)
+                    ? new BindMapping(mount.source(), BindMapping.Action.UPLOAD, mount.path())
+                    : mount)
             .toList());
   }
 }

@@ -39,12 +39,11 @@ public final class ProjectLoader {
     boolean isDirectory = Files.isDirectory(Path.of(cli.findArgument(0).orElse(".")));
     Optional<ComposeProject.Merged> merged =
         file.directory()
-            .flatMap(
-                directory ->
-                    merge(
-                        file,
-                        isDirectory && isProjectFile ? override(directory, file) : Optional.empty(),
-                        values));
+            .flatMap(directory ->
+                merge(
+                    file,
+                    isDirectory && isProjectFile ? override(directory, file) : Optional.empty(),
+                    values));
     String text = merged.map(ComposeProject.Merged::text).orElse(file.text());
     Optional<String> name =
         values
@@ -52,10 +51,8 @@ public final class ProjectLoader {
             .map(VariableValue::reveal)
             .or(() -> cli.console().environment().variable(PROJECT_NAME.value()))
             .filter(it -> !it.isEmpty() && isProjectFile)
-            .or(
-                () ->
-                    StackExtensions.projectName(text, values)
-                        .filter(_ -> file.directory().isPresent()))
+            .or(() ->
+                StackExtensions.projectName(text, values).filter(_ -> file.directory().isPresent()))
             .or(file::defaultName);
     VariableValues defaults =
         VariableValues.merge(

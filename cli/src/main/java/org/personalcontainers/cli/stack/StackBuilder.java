@@ -29,11 +29,10 @@ record StackBuilder(StackName stack, ComposeInput compose) {
   private VariableValues withPlaceholders(VariableValues values) {
     Map<String, String> images = new TreeMap<>();
     ServiceBuilds.of(compose.text(), values)
-        .forEach(
-            build ->
-                images.put(
-                    build.variable().value(),
-                    PushedImage.REGISTRY + "/" + name(build) + ":to-be-built"));
+        .forEach(build ->
+            images.put(
+                build.variable().value(),
+                PushedImage.REGISTRY + "/" + name(build) + ":to-be-built"));
     return VariableValues.merge(VariableValues.plain(images), values);
   }
 
@@ -48,11 +47,10 @@ record StackBuilder(StackName stack, ComposeInput compose) {
         compose
             .directory()
             .filter(_ -> compose.mayReadOutsideDirectory())
-            .orElseThrow(
-                () ->
-                    CliException.invalidInput(
-                        BUILD
-                            + " needs a compose file on this machine\nSave the file, and deploy it by its path."));
+            .orElseThrow(() ->
+                CliException.invalidInput(
+                    BUILD
+                        + " needs a compose file on this machine\nSave the file, and deploy it by its path."));
     ComposeFile file = ValidatedStack.of(compose, withPlaceholders(values), stored.byName()).file();
     List<String> architectures = uploader.client().send(WorkloadApi.LIST_IMAGES).architectures();
     Map<String, String> images = new TreeMap<>();

@@ -80,13 +80,11 @@ final class StackCatalogueCommand {
     } else {
       Catalogue.Directory added =
           InvalidValueException.ifValid(() -> new StackName(entry))
-              .flatMap(
-                  name ->
-                      query(WorkloadApi.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
-              .orElseThrow(
-                  () ->
-                      CliException.invalidInput("no built-in stack is named \"" + entry + "\"")
-                          .withHint("use one of: " + String.join(", ", StackCatalogue.names())));
+              .flatMap(name ->
+                  query(WorkloadApi.GET_CATALOGUE_FILES.with(ApiParameters.STACK, name), cli))
+              .orElseThrow(() ->
+                  CliException.invalidInput("no built-in stack is named \"" + entry + "\"")
+                      .withHint("use one of: " + String.join(", ", StackCatalogue.names())));
       files.put("readme", added.text(Catalogue.Directory.README));
       files.put("compose", added.text(Catalogue.Directory.COMPOSE));
     }
@@ -116,15 +114,14 @@ final class StackCatalogueCommand {
   private static Catalogue builtIn() {
     return new Catalogue(
         StackCatalogue.names().stream()
-            .map(
-                name ->
-                    new Catalogue.Entry(
-                        new StackName(name),
-                        StackCatalogue.description(name),
-                        false,
-                        Catalogue.Listing.of(name, StackExtensions.listing(compose(name))),
-                        false,
-                        false))
+            .map(name ->
+                new Catalogue.Entry(
+                    new StackName(name),
+                    StackCatalogue.description(name),
+                    false,
+                    Catalogue.Listing.of(name, StackExtensions.listing(compose(name))),
+                    false,
+                    false))
             .toList());
   }
 
@@ -146,36 +143,27 @@ final class StackCatalogueCommand {
   private static void change(Invocation cli) {
     Map<String, ApiCall<?, NoBody>> calls = new TreeMap<>();
     cli.option(REMOVE)
-        .ifPresent(
-            name ->
-                calls.put(
-                    "Removed " + name,
-                    WorkloadApi.REMOVE_FROM_CATALOGUE.with(
-                        ApiParameters.STACK, CliOptions.parse(name, StackName::new))));
+        .ifPresent(name ->
+            calls.put(
+                "Removed " + name,
+                WorkloadApi.REMOVE_FROM_CATALOGUE.with(
+                    ApiParameters.STACK, CliOptions.parse(name, StackName::new))));
     cli.option(ADD)
-        .ifPresent(
-            directory ->
-                read(Path.of(directory))
-                    .forEach(
-                        (name, files) ->
-                            calls.put(
-                                "Added "
-                                    + name
-                                    + "; every deployer can read "
-                                    + files.files().keySet(),
-                                WorkloadApi.ADD_TO_CATALOGUE
-                                    .call(files)
-                                    .with(ApiParameters.STACK, name))));
+        .ifPresent(directory ->
+            read(Path.of(directory))
+                .forEach((name, files) ->
+                    calls.put(
+                        "Added " + name + "; every deployer can read " + files.files().keySet(),
+                        WorkloadApi.ADD_TO_CATALOGUE.call(files).with(ApiParameters.STACK, name))));
     calls.values().forEach(call -> cli.send(call.dryRun()));
     if (cli.isDryRun()) {
       cli.err().println("The change is valid. Nothing was changed.");
       return;
     }
-    calls.forEach(
-        (message, call) -> {
-          cli.send(call);
-          cli.err().println(message + ".");
-        });
+    calls.forEach((message, call) -> {
+      cli.send(call);
+      cli.err().println(message + ".");
+    });
   }
 
   /** Skips hidden files, such as .env and .git. */

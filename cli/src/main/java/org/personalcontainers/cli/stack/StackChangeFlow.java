@@ -120,10 +120,8 @@ public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
     if (cli.isSet(CliOptions.NO_WAIT)) {
       change
           .backup()
-          .ifPresent(
-              id ->
-                  cli.hint(
-                      "The stack is updated after its backup, which is operation " + id + "."));
+          .ifPresent(id ->
+              cli.hint("The stack is updated after its backup, which is operation " + id + "."));
       return ExitCode.SUCCESS;
     }
     if (change.backup().isPresent()) {

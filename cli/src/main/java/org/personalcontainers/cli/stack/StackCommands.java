@@ -194,10 +194,8 @@ public final class StackCommands {
 
   private static ExitCode remove(Invocation cli) {
     return (cli.isSet(VOLUMES) ? removeWithVolumes(cli) : Optional.<ExitCode>empty())
-        .orElseGet(
-            () ->
-                StackChangeFlow.runNamed(
-                    cli, StackChangeFlow.Goal.STOPPED, WorkloadApi.REMOVE_STACK));
+        .orElseGet(() ->
+            StackChangeFlow.runNamed(cli, StackChangeFlow.Goal.STOPPED, WorkloadApi.REMOVE_STACK));
   }
 
   /** Returns empty if the stack has no volumes. Also works after the stack was removed. */
@@ -207,14 +205,11 @@ public final class StackCommands {
     DataDeletionFlow flow = new DataDeletionFlow(cli);
     return cli.client()
         .find(call.dryRun())
-        .map(
-            preview ->
-                flow.confirm(preview, "Remove stack " + name + " and delete this data")
-                    .orElseGet(
-                        () -> {
-                          cli.client()
-                              .find(WorkloadApi.REMOVE_STACK.with(ApiParameters.STACK, name));
-                          return flow.run(call, preview);
-                        }));
+        .map(preview ->
+            flow.confirm(preview, "Remove stack " + name + " and delete this data")
+                .orElseGet(() -> {
+                  cli.client().find(WorkloadApi.REMOVE_STACK.with(ApiParameters.STACK, name));
+                  return flow.run(call, preview);
+                }));
   }
 }

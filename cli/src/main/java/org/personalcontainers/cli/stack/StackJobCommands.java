@@ -29,18 +29,16 @@ final class StackJobCommands {
   private static TextTable runs(Map<ServiceName, List<JobList.Run>> jobs) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("JOB", "RUN", "STATE", "NODE", "ENDED", "MESSAGE"));
-    jobs.forEach(
-        (job, runs) ->
-            runs.forEach(
-                run ->
-                    rows.add(
-                        List.of(
-                            job.value(),
-                            StateLabels.time(run.time()),
-                            StateLabels.ofConstant(run.state().name()),
-                            run.node().map(NodeName::value).orElse("-"),
-                            run.endedAt().map(StateLabels::time).orElse("-"),
-                            run.message()))));
+    jobs.forEach((job, runs) ->
+        runs.forEach(run ->
+            rows.add(
+                List.of(
+                    job.value(),
+                    StateLabels.time(run.time()),
+                    StateLabels.ofConstant(run.state().name()),
+                    run.node().map(NodeName::value).orElse("-"),
+                    run.endedAt().map(StateLabels::time).orElse("-"),
+                    run.message()))));
     return new TextTable(rows.size() == 1 ? List.of() : rows);
   }
 

@@ -321,10 +321,8 @@ public final class StackProgressWatcher {
   private ExitCode reportProblems(String heading, List<Problem> problems) {
     boolean hasFailedTasks =
         problems.stream()
-            .anyMatch(
-                problem ->
-                    problem.cause() == Cause.TASKS_FAILED
-                        || problem.cause() == Cause.UPDATE_FAILED);
+            .anyMatch(problem ->
+                problem.cause() == Cause.TASKS_FAILED || problem.cause() == Cause.UPDATE_FAILED);
     FailedTaskLogs logs =
         hasFailedTasks ? FailedTaskLogs.of(client, name) : new FailedTaskLogs(List.of());
     console.error(heading);

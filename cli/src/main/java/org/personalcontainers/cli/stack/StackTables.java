@@ -73,11 +73,10 @@ public final class StackTables {
     for (StackList.Stack stack : stacks.stacks()) {
       long running =
           stack.services().stream()
-              .filter(
-                  service ->
-                      service.state() == StackList.State.RUNNING
-                          || service.state() == StackList.State.COMPLETED
-                          || service.state() == StackList.State.SCHEDULED)
+              .filter(service ->
+                  service.state() == StackList.State.RUNNING
+                      || service.state() == StackList.State.COMPLETED
+                      || service.state() == StackList.State.SCHEDULED)
               .count();
       rows.add(
           stack.name().value(),
@@ -110,17 +109,13 @@ public final class StackTables {
     Stream<String> updates =
         stacks.updates().stream()
             .filter(update -> update.stack().equals(stack.name()))
-            .map(
-                update ->
-                    update
-                        .available()
-                        .map(
-                            image ->
-                                (update.rolledBack()
-                                        ? "update rolled back: "
-                                        : "update available: ")
-                                    + image.abbreviated())
-                        .orElseGet(() -> update.error().orElse("")));
+            .map(update ->
+                update
+                    .available()
+                    .map(image ->
+                        (update.rolledBack() ? "update rolled back: " : "update available: ")
+                            + image.abbreviated())
+                    .orElseGet(() -> update.error().orElse("")));
     return Stream.concat(Stream.of(problem), updates)
         .filter(text -> !text.isEmpty())
         .distinct()

@@ -16,10 +16,9 @@ record LeaderAddress(String node, String url) {
       ClusterStatus status = client.send(MonitoringApi.GET_STATUS);
       return status.nodes().stream()
           .filter(node -> status.leader().filter(node.name()::equals).isPresent())
-          .flatMap(
-              node ->
-                  node.address().stream()
-                      .map(ip -> new LeaderAddress(node.name().value(), ClusterContext.urlOf(ip))))
+          .flatMap(node ->
+              node.address().stream()
+                  .map(ip -> new LeaderAddress(node.name().value(), ClusterContext.urlOf(ip))))
           .findFirst()
           .orElse(UNKNOWN);
     } catch (CliException unavailable) {

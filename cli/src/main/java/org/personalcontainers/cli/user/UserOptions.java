@@ -35,20 +35,17 @@ public final class UserOptions {
 
   static UserRole requiredRole(Invocation cli) {
     return role(cli)
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                    ROLE + " is required: use guest, viewer, deployer or admin"));
+        .orElseThrow(() ->
+            CliException.invalidInput(ROLE + " is required: use guest, viewer, deployer or admin"));
   }
 
   private static UserRole parseRole(String text) {
     return Arrays.stream(UserRole.values())
         .filter(role -> role.label().equals(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                CliException.invalidInput(
-                    "invalid role \"" + text + "\": expected guest, viewer, deployer or admin"));
+        .orElseThrow(() ->
+            CliException.invalidInput(
+                "invalid role \"" + text + "\": expected guest, viewer, deployer or admin"));
   }
 
   static Enrollment.Purpose purpose(Invocation cli) {

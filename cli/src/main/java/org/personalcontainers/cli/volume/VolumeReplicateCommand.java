@@ -174,11 +174,10 @@ final class VolumeReplicateCommand {
     plan.directories().stream()
         .filter(
             directory -> !directory.node().equals(source) && directory.contents().mayHaveFiles())
-        .forEach(
-            directory ->
-                lines.add(
-                    "  Keep the files of %s in %s. Services will no longer see them."
-                        .formatted(directory.node(), directory.path())));
+        .forEach(directory ->
+            lines.add(
+                "  Keep the files of %s in %s. Services will no longer see them."
+                    .formatted(directory.node(), directory.path())));
     return lines;
   }
 }

@@ -125,9 +125,8 @@ final class VolumeResolveCommand {
     }
     started
         .skipped()
-        .forEach(
-            file ->
-                cli.warn("skipping " + file.path() + ": " + file.reason() + "\n" + file.remedy()));
+        .forEach(file ->
+            cli.warn("skipping " + file.path() + ": " + file.reason() + "\n" + file.remedy()));
     if (started.remaining() > 0) {
       cli.warn(
           VolumeCommands.files(started.remaining())

@@ -34,13 +34,12 @@ final class VolumeStatusTables {
   /** Returns one line for each volume. */
   static List<String> logLines(VolumeStatusList status) {
     return status.volumes().stream()
-        .map(
-            item ->
-                item.volume().name()
-                    + ": "
-                    + item.health().name().replace('_', '-')
-                    + item.heal().map(heal -> "; " + describe(heal)).orElse("")
-                    + item.operation().map(running -> "; " + running.phase()).orElse(""))
+        .map(item ->
+            item.volume().name()
+                + ": "
+                + item.health().name().replace('_', '-')
+                + item.heal().map(heal -> "; " + describe(heal)).orElse("")
+                + item.operation().map(running -> "; " + running.phase()).orElse(""))
         .toList();
   }
 
@@ -90,11 +89,10 @@ final class VolumeStatusTables {
       String component =
           volume
               .replication()
-              .map(
-                  layout ->
-                      layout.arbiters() > 0 && brick.equals(volume.bricks().getLast())
-                          ? "arbiter"
-                          : "brick")
+              .map(layout ->
+                  layout.arbiters() > 0 && brick.equals(volume.bricks().getLast())
+                      ? "arbiter"
+                      : "brick")
               .orElse("directory");
       VolumeStatusList.Capacity disk = item.disks().get(brick.node());
       rows.add(

@@ -68,12 +68,12 @@ The cluster also does this monthly, and after a power cut of all nodes.
     String text =
         volume
             .difference()
-            .map(
-                difference ->
+            .map(difference ->
 """
 The copies of volume %1$s differ %2$s.
-If only one node is named, the others agree. To keep the copy of a node, run: pcctl volume resolve %1$s --keep NODE"""
-                        .formatted(volume.name(), difference.description()))
+If only one node is named, the others agree. To keep the copy of a node, run: pcctl volume resolve %1$s --keep NODE\
+"""
+                    .formatted(volume.name(), difference.description()))
             .orElse(
                 "No difference between the copies is known. To compare them, run: pcctl volume verify "
                     + volume.name());

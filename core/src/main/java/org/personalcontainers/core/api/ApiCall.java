@@ -42,11 +42,8 @@ public record ApiCall<Q, R>(
 
   /** Returns the body as JSON, unless it consists of bytes or is missing. */
   public byte[] encodeBody() {
-    return body.map(
-            value ->
-                value instanceof byte[] raw
-                    ? raw
-                    : JsonCodec.of(endpoint.requestType()).write(value))
+    return body.map(value ->
+            value instanceof byte[] raw ? raw : JsonCodec.of(endpoint.requestType()).write(value))
         .orElse(new byte[0]);
   }
 

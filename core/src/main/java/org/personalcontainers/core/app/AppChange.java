@@ -171,9 +171,8 @@ public record AppChange(
           .forEach((name, text) -> all.put(new VariableName(name), new VariableValue.Secret(text)));
       env.get()
           .set()
-          .forEach(
-              (name, text) ->
-                  all.put(new VariableName(name), new VariableName(name).toValue(text)));
+          .forEach((name, text) ->
+              all.put(new VariableName(name), new VariableName(name).toValue(text)));
     }
     return new VariableValues(all);
   }

@@ -211,9 +211,8 @@ public final class AppComposeFile {
               text("deploy", "resources", "limits", "cpus")),
           text("deploy", "labels", AutoUpdate.LABEL)
               .map(UpdatePolicy::parse)
-              .map(
-                  policy ->
-                      new AutoUpdate(policy, text("deploy", "labels", AutoUpdate.INTERVAL_LABEL))),
+              .map(policy ->
+                  new AutoUpdate(policy, text("deploy", "labels", AutoUpdate.INTERVAL_LABEL))),
           items("ports").map(AppSpec.PublishedPort::new).toList(),
           items("secrets").map(SecretName::new).toList());
     }

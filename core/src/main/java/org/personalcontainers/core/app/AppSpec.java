@@ -121,13 +121,12 @@ public record AppSpec(
       SortedSet<VariableName> newSecrets = new TreeSet<>(secrets);
       values
           .byName()
-          .forEach(
-              (name, value) -> {
-                switch (value) {
-                  case VariableValue.Plain(String text) -> newPlain.put(name, text);
-                  case VariableValue.Secret _ -> newSecrets.add(name);
-                }
-              });
+          .forEach((name, value) -> {
+            switch (value) {
+              case VariableValue.Plain(String text) -> newPlain.put(name, text);
+              case VariableValue.Secret _ -> newSecrets.add(name);
+            }
+          });
       newPlain.keySet().removeAll(newSecrets);
       return new Environment(newPlain, newSecrets);
     }

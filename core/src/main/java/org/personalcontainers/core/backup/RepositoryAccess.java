@@ -74,11 +74,9 @@ public record RepositoryAccess(
   }
 
   public BackupKey requireKey() throws IOException {
-    return key.orElseThrow(
-        () ->
-            new IOException(
-                "the node has no recovery key; to create one, run: pcctl backup init "
-                    + repository));
+    return key.orElseThrow(() ->
+        new IOException(
+            "the node has no recovery key; to create one, run: pcctl backup init " + repository));
   }
 
   public static boolean isCredential(String name) {

@@ -48,16 +48,14 @@ public record CertificateBundle(
   /** Returns a hash that identifies the bundle and reveals nothing about the keys. */
   public ContentHash content() {
     StringBuilder all = new StringBuilder();
-    certificates.forEach(
-        (name, certificate) ->
-            all.append(name)
-                .append('\n')
-                .append(ContentHash.of(certificate.chain()).value())
-                .append(ContentHash.of(certificate.key().value()).value())
-                .append('\n'));
-    keyAuthorizations.forEach(
-        (token, keyAuthorization) ->
-            all.append(token).append('=').append(keyAuthorization).append('\n'));
+    certificates.forEach((name, certificate) ->
+        all.append(name)
+            .append('\n')
+            .append(ContentHash.of(certificate.chain()).value())
+            .append(ContentHash.of(certificate.key().value()).value())
+            .append('\n'));
+    keyAuthorizations.forEach((token, keyAuthorization) ->
+        all.append(token).append('=').append(keyAuthorization).append('\n'));
     ui.ifPresent(route -> all.append(route.content().value()));
     return ContentHash.of(all.toString());
   }

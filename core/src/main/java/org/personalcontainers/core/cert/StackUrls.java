@@ -23,12 +23,11 @@ public final class StackUrls {
   public static List<String> ports(ComposeFile file) {
     return file.services().values().stream()
         .flatMap(service -> service.resources().ports().stream())
-        .flatMap(
-            port ->
-                port
-                    .published()
-                    .map(range -> range + "/" + port.protocol().name().toLowerCase(Locale.ROOT))
-                    .stream())
+        .flatMap(port ->
+            port
+                .published()
+                .map(range -> range + "/" + port.protocol().name().toLowerCase(Locale.ROOT))
+                .stream())
         .distinct()
         .toList();
   }

@@ -61,16 +61,14 @@ public final class TraefikHostNames {
    */
   public static SortedMap<CertificateDomain, String> routedPaths(SortedMap<String, String> labels) {
     SortedMap<CertificateDomain, String> paths = new TreeMap<>();
-    labels.forEach(
-        (label, rule) -> {
-          if (!OTHER_MATCHER.matcher(rule).find()) {
-            Matcher prefix = PREFIX.matcher(rule);
-            String path = prefix.find() ? prefix.group(1) : "/";
-            of(RULE.matcher(label), labels, TraefikHostNames::isOverHttps, hosts(rule))
-                .forEach(
-                    host -> paths.merge(host, path, (a, b) -> a.length() <= b.length() ? a : b));
-          }
-        });
+    labels.forEach((label, rule) -> {
+      if (!OTHER_MATCHER.matcher(rule).find()) {
+        Matcher prefix = PREFIX.matcher(rule);
+        String path = prefix.find() ? prefix.group(1) : "/";
+        of(RULE.matcher(label), labels, TraefikHostNames::isOverHttps, hosts(rule))
+            .forEach(host -> paths.merge(host, path, (a, b) -> a.length() <= b.length() ? a : b));
+      }
+    });
     paths.keySet().retainAll(of(labels));
     return paths;
   }
@@ -84,12 +82,11 @@ public final class TraefikHostNames {
       SortedMap<String, String> labels, Predicate<String> entryPoints) {
     SortedSet<CertificateDomain> names = new TreeSet<>();
     if ("true".equalsIgnoreCase(labels.getOrDefault("traefik.enable", ""))) {
-      labels.forEach(
-          (label, text) -> {
-            names.addAll(of(RULE.matcher(label), labels, entryPoints, hosts(text)));
-            names.addAll(
-                of(TLS_DOMAIN.matcher(label), labels, entryPoints, List.of(text.split(",", -1))));
-          });
+      labels.forEach((label, text) -> {
+        names.addAll(of(RULE.matcher(label), labels, entryPoints, hosts(text)));
+        names.addAll(
+            of(TLS_DOMAIN.matcher(label), labels, entryPoints, List.of(text.split(",", -1))));
+      });
     }
     return names;
   }

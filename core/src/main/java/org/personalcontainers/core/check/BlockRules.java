@@ -60,10 +60,8 @@ record BlockRules(ValidationContext context, ViolationCollector violations) {
   private void checkFence(Step step, BrickFence fence) {
     boolean allowsFencedNode =
         context.spec().nodes().values().stream()
-            .anyMatch(
-                node ->
-                    fence.nodes().contains(node.name())
-                        && fence.allowed().contains(node.address()));
+            .anyMatch(node ->
+                fence.nodes().contains(node.name()) && fence.allowed().contains(node.address()));
     if (allowsFencedNode
         || fence.generation() != ledger().fenceGeneration()
         || !fence.nodes().equals(ledger().fenced())) {
@@ -94,10 +92,8 @@ record BlockRules(ValidationContext context, ViolationCollector violations) {
         for (NodeName node : ledger().fenced()) {
           if (!nodes.contains(node)
               && status(node)
-                  .filter(
-                      it ->
-                          it.devices().isEmpty()
-                              && it.closedGeneration() >= ledger().fenceGeneration())
+                  .filter(it ->
+                      it.devices().isEmpty() && it.closedGeneration() >= ledger().fenceGeneration())
                   .isEmpty()) {
             twoWriters(step, node + " has not confirmed that its devices are gone");
           }
@@ -117,16 +113,14 @@ record BlockRules(ValidationContext context, ViolationCollector violations) {
         store
             .allBricks()
             .map(BrickLocation::node)
-            .filter(
-                brick ->
-                    brick.equals(node)
-                        || status(brick)
-                            .filter(
-                                it ->
-                                    it.fenceEnforced()
-                                        && it.fence().generation() == ledger().fenceGeneration()
-                                        && it.fence().nodes().contains(node))
-                            .isEmpty())
+            .filter(brick ->
+                brick.equals(node)
+                    || status(brick)
+                        .filter(it ->
+                            it.fenceEnforced()
+                                && it.fence().generation() == ledger().fenceGeneration()
+                                && it.fence().nodes().contains(node))
+                        .isEmpty())
             .count();
     return open * 2 < store.bricks().size();
   }

@@ -40,10 +40,8 @@ record BrickRules(ValidationContext context, ViolationCollector violations) {
     }
     switch (context.missingDisk(location)) {
       case Fact.Known<Optional<HostPath>>(var disk) ->
-          disk.ifPresent(
-              mountPoint ->
-                  reportPossibleData(
-                      step, location, "the disk at " + mountPoint + " is not mounted"));
+          disk.ifPresent(mountPoint ->
+              reportPossibleData(step, location, "the disk at " + mountPoint + " is not mounted"));
       case Fact.Unknown<Optional<HostPath>> unknown ->
           reportPossibleData(step, location, "it is unknown whether its disk is mounted");
     }

@@ -129,10 +129,9 @@ final class BrickSetRules {
 
   private Optional<Brick> find(GlusterVolume volume, BrickLocation location) {
     return volume.bricks().stream()
-        .filter(
-            brick ->
-                context.isRecorded(location.node(), brick.host())
-                    && brick.path().equals(location.path()))
+        .filter(brick ->
+            context.isRecorded(location.node(), brick.host())
+                && brick.path().equals(location.path()))
         .findFirst();
   }
 

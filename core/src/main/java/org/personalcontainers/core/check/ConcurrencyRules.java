@@ -78,10 +78,9 @@ record ConcurrencyRules(ValidationContext context, ViolationCollector violations
     Optional<Step> first = Optional.empty();
     for (Step step : steps) {
       if (step instanceof StorageStep.PoolStep) {
-        first.ifPresent(
-            other ->
-                violations.add(
-                    PlanInvariant.TWO_POOL_OPERATIONS, step, "planned together with " + other));
+        first.ifPresent(other ->
+            violations.add(
+                PlanInvariant.TWO_POOL_OPERATIONS, step, "planned together with " + other));
         checkPoolAgainstJobs(step, jobs);
         first = Optional.of(step);
       }
@@ -100,10 +99,8 @@ record ConcurrencyRules(ValidationContext context, ViolationCollector violations
     Optional<Step> first = Optional.empty();
     for (Step step : steps) {
       if (step.impact() != Impact.SAFE) {
-        first.ifPresent(
-            other ->
-                violations.add(
-                    PlanInvariant.TWO_DISRUPTIONS, step, "planned together with " + other));
+        first.ifPresent(other ->
+            violations.add(PlanInvariant.TWO_DISRUPTIONS, step, "planned together with " + other));
         first = Optional.of(step);
       }
     }

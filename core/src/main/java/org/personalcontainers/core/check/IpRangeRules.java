@@ -42,12 +42,11 @@ record IpRangeRules(ValidationContext context, ViolationCollector violations) {
     for (NetworkSpec network : context.spec().networks().values()) {
       subnet(network)
           .filter(init.pool()::overlaps)
-          .ifPresent(
-              subnet ->
-                  violations.add(
-                      RANGE_CONFLICT,
-                      init,
-                      init.pool() + " overlaps " + subnet + " of network " + network.name()));
+          .ifPresent(subnet ->
+              violations.add(
+                  RANGE_CONFLICT,
+                  init,
+                  init.pool() + " overlaps " + subnet + " of network " + network.name()));
     }
   }
 

@@ -117,10 +117,9 @@ final class LedgerEntryRules {
     return status
         .swarm()
         .ifKnown()
-        .filter(
-            membership ->
-                membership instanceof SwarmMembership.Inactive
-                    || membership instanceof SwarmMembership.Pending)
+        .filter(membership ->
+            membership instanceof SwarmMembership.Inactive
+                || membership instanceof SwarmMembership.Pending)
         .isPresent();
   }
 

@@ -112,10 +112,8 @@ final class ManagerCountRules {
   private boolean isMember(NodeName node) {
     return context
         .status(node)
-        .filter(
-            status ->
-                status.swarm()
-                    instanceof Fact.Known<SwarmMembership>(SwarmMembership.Member reported))
+        .filter(status ->
+            status.swarm() instanceof Fact.Known<SwarmMembership>(SwarmMembership.Member reported))
         .isPresent();
   }
 
@@ -123,11 +121,10 @@ final class ManagerCountRules {
   private boolean isManagerInView(NodeName node) {
     return context.swarm().stream()
         .flatMap(cluster -> cluster.nodes().values().stream())
-        .anyMatch(
-            member ->
-                member.hostname().equals(node)
-                    && member.role() == SwarmRole.MANAGER
-                    && !member.isDown());
+        .anyMatch(member ->
+            member.hostname().equals(node)
+                && member.role() == SwarmRole.MANAGER
+                && !member.isDown());
   }
 
   private void apply(Step step) {
@@ -175,12 +172,10 @@ final class ManagerCountRules {
   private boolean isRolledBack(SwarmStep.DemoteNode demote) {
     return context
         .status(demote.name())
-        .filter(
-            status ->
-                status.swarm()
-                        instanceof
-                        Fact.Known<SwarmMembership>(SwarmMembership.RolledBack(var id, _))
-                    && id.equals(demote.member()))
+        .filter(status ->
+            status.swarm()
+                    instanceof Fact.Known<SwarmMembership>(SwarmMembership.RolledBack(var id, _))
+                && id.equals(demote.member()))
         .isPresent();
   }
 

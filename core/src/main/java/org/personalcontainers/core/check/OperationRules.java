@@ -90,11 +90,10 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
 
   private void requireDataDeletion(Step step, DataLocation location) {
     if (context.ledger().operations().running().stream()
-        .noneMatch(
-            operation ->
-                operation.approved()
-                    && operation.task() instanceof OperationTask.DeleteData task
-                    && task.locations().contains(location))) {
+        .noneMatch(operation ->
+            operation.approved()
+                && operation.task() instanceof OperationTask.DeleteData task
+                && task.locations().contains(location))) {
       violations.add(PlanInvariant.UNAPPROVED, step, "no approved operation deletes the data");
     }
     if (location instanceof DataLocation.Block(var volume)

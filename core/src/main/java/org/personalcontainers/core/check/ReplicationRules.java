@@ -43,10 +43,9 @@ record ReplicationRules(ValidationContext context, ViolationCollector violations
             .flatMap(status -> ValidationContext.volume(status, entry.volume()))
             .filter(volume -> volume.id().equals(entry.id()) && volume.bricks().size() == 1)
             .map(volume -> volume.bricks().getFirst())
-            .filter(
-                brick ->
-                    context.isRecorded(entry.node(), brick.host())
-                        && directory.equals(Optional.of(brick.path())))
+            .filter(brick ->
+                context.isRecorded(entry.node(), brick.host())
+                    && directory.equals(Optional.of(brick.path())))
             .isPresent();
     if (!observed) {
       violations.add(
@@ -68,19 +67,17 @@ record ReplicationRules(ValidationContext context, ViolationCollector violations
     task(step.volume())
         .map(OperationTask.ReplicateVolume::source)
         .filter(source -> !source.equals(step.node()))
-        .filter(
-            source ->
-                context
-                    .known(source, NodeStatus::mounts)
-                    .map(mounts -> mounts.get(step.mountPoint()))
-                    .filter(mount -> mount.source().equals(volume))
-                    .isEmpty())
-        .ifPresent(
-            source ->
-                violations.add(
-                    PlanInvariant.INVALID_MOUNT,
-                    step,
-                    source + " may still write to the brick directly"));
+        .filter(source ->
+            context
+                .known(source, NodeStatus::mounts)
+                .map(mounts -> mounts.get(step.mountPoint()))
+                .filter(mount -> mount.source().equals(volume))
+                .isEmpty())
+        .ifPresent(source ->
+            violations.add(
+                PlanInvariant.INVALID_MOUNT,
+                step,
+                source + " may still write to the brick directly"));
   }
 
   /** A service that uses a local volume would not find its files on another node. */

@@ -206,9 +206,8 @@ final class StorageRules {
     if (violations
         .requireKnown(status.mounts(), "mount status", step)
         .map(mounts -> mounts.get(mountPoint))
-        .filter(
-            mount ->
-                mount.source().equals(source) && mount.adoption().equals(Optional.of(expected)))
+        .filter(mount ->
+            mount.source().equals(source) && mount.adoption().equals(Optional.of(expected)))
         .isEmpty()) {
       violations.add(INVALID_MOUNT, step, "the mount was not observed as " + expected);
     }

@@ -138,9 +138,8 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
         || member.get().version() != version) {
       String actual =
           member
-              .map(
-                  node ->
-                      "reports it as %s at version %d".formatted(node.hostname(), node.version()))
+              .map(node ->
+                  "reports it as %s at version %d".formatted(node.hostname(), node.version()))
               .orElse("has no node with this ID");
       violations.add(
           ID_MISMATCH,
@@ -163,10 +162,9 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     boolean reportsManager =
         context
             .known(member.hostname(), NodeStatus::swarm)
-            .filter(
-                membership ->
-                    membership instanceof SwarmMembership.Member(_, var role, _, _)
-                        && role == SwarmRole.MANAGER)
+            .filter(membership ->
+                membership instanceof SwarmMembership.Member(_, var role, _, _)
+                    && role == SwarmRole.MANAGER)
             .isPresent();
     if (reportsManager && context.swarm().filter(SwarmRules::hasManagerQuorum).isPresent()) {
       preconditionNotMet(promote, member.hostname() + " still reports that it is a manager");

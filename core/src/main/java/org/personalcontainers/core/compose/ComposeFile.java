@@ -74,9 +74,8 @@ public record ComposeFile(
   private static boolean isEnabled(Collection<YamlNode.Entry> healthcheck) {
     return healthcheck.stream().anyMatch(entry -> entry.key().equals("test"))
         && healthcheck.stream()
-            .noneMatch(
-                entry ->
-                    HEALTHCHECK_DISABLED.contains(entry.key() + " " + firstText(entry.value())));
+            .noneMatch(entry ->
+                HEALTHCHECK_DISABLED.contains(entry.key() + " " + firstText(entry.value())));
   }
 
   /** Returns the text of a scalar or of the first item of a list. */
@@ -101,11 +100,10 @@ public record ComposeFile(
       SortedMap<ResourceName, ConfigOrSecret> objects, Use use) {
     return objects.values().stream()
         .map(ConfigOrSecret::source)
-        .flatMap(
-            source ->
-                source instanceof ConfigOrSecret.Local(var path)
-                    ? Stream.of(new RequiredFile(path, use))
-                    : Stream.empty());
+        .flatMap(source ->
+            source instanceof ConfigOrSecret.Local(var path)
+                ? Stream.of(new RequiredFile(path, use))
+                : Stream.empty());
   }
 
   private static Stream<RequiredFile> envFiles(ComposeService service) {

@@ -98,12 +98,11 @@ public final class HaproxyRouteParser {
    */
   public static List<HaproxyRoute> parse(Map<String, String> serviceLabels) {
     HaproxyRouteParser parser = new HaproxyRouteParser();
-    serviceLabels.forEach(
-        (name, value) -> {
-          if (name.startsWith("traefik.")) {
-            parser.add(name.toLowerCase(Locale.ROOT), value.strip());
-          }
-        });
+    serviceLabels.forEach((name, value) -> {
+      if (name.startsWith("traefik.")) {
+        parser.add(name.toLowerCase(Locale.ROOT), value.strip());
+      }
+    });
     return parser.names(ROUTERS).stream().flatMap(name -> parser.route(name).stream()).toList();
   }
 
@@ -187,14 +186,13 @@ public final class HaproxyRouteParser {
 
   private Optional<HaproxyRoute.HealthCheck> healthCheck(String check, int serverPort) {
     return find(check + ".path")
-        .map(
-            path ->
-                new HaproxyRoute.HealthCheck(
-                    find(check + ".hostname").orElse("localhost"),
-                    path,
-                    find(check + ".port").isPresent() ? port(check + ".port") : serverPort,
-                    find(check + ".interval").orElse("30s"),
-                    find(check + ".timeout").orElse("5s")));
+        .map(path ->
+            new HaproxyRoute.HealthCheck(
+                find(check + ".hostname").orElse("localhost"),
+                path,
+                find(check + ".port").isPresent() ? port(check + ".port") : serverPort,
+                find(check + ".interval").orElse("30s"),
+                find(check + ".timeout").orElse("5s")));
   }
 
   private Optional<HaproxyRoute.BasicAuth> basicAuth(String router, List<String> middlewares) {
@@ -208,23 +206,21 @@ public final class HaproxyRouteParser {
     }
     return all.stream()
         .findFirst()
-        .map(
-            auth ->
-                new HaproxyRoute.BasicAuth(
-                    split(require(auth + "users")).map(BasicAuthLogin::parse).toList(),
-                    find(auth + "realm").orElse(router),
-                    isTrue(auth + "removeheader")));
+        .map(auth ->
+            new HaproxyRoute.BasicAuth(
+                split(require(auth + "users")).map(BasicAuthLogin::parse).toList(),
+                find(auth + "realm").orElse(router),
+                isTrue(auth + "removeheader")));
   }
 
   private Optional<String> hsts(String middleware) {
     String sts = middleware + ".headers.sts";
     return find(sts + "seconds")
-        .map(
-            seconds ->
-                "max-age="
-                    + seconds
-                    + (isTrue(sts + "includesubdomains") ? "; includeSubDomains" : "")
-                    + (isTrue(sts + "preload") ? "; preload" : ""));
+        .map(seconds ->
+            "max-age="
+                + seconds
+                + (isTrue(sts + "includesubdomains") ? "; includeSubDomains" : "")
+                + (isTrue(sts + "preload") ? "; preload" : ""));
   }
 
   private int port(String label) {

@@ -17,12 +17,10 @@ public final class JobSchedule {
   public static Optional<Schedule> of(ComposeService service) {
     Map<String, String> labels = service.metadata().deployLabels();
     return Optional.ofNullable(labels.get(LABEL))
-        .flatMap(
-            cron ->
-                InvalidValueException.ifValid(
-                    () ->
-                        new Schedule(
-                            new CronSchedule(cron),
-                            new TimeZoneName(labels.getOrDefault(ZONE_LABEL, "UTC")))));
+        .flatMap(cron ->
+            InvalidValueException.ifValid(() ->
+                new Schedule(
+                    new CronSchedule(cron),
+                    new TimeZoneName(labels.getOrDefault(ZONE_LABEL, "UTC")))));
   }
 }

@@ -81,12 +81,11 @@ public record SecretReferences(SortedMap<SecretName, SecretReference> references
   private ContentHash content(
       ServiceName service, ContentHash before, SortedMap<SecretName, ContentHashedName> names) {
     StringBuilder all = new StringBuilder();
-    references.forEach(
-        (secret, reference) -> {
-          if (reference.services().contains(service)) {
-            all.append('\n').append(lookUp(names, secret));
-          }
-        });
+    references.forEach((secret, reference) -> {
+      if (reference.services().contains(service)) {
+        all.append('\n').append(lookUp(names, secret));
+      }
+    });
     return all.isEmpty()
         ? before
         : ContentHash.of((before.value() + all).getBytes(StandardCharsets.UTF_8));

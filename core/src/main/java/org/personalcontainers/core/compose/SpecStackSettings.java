@@ -106,12 +106,11 @@ public record SpecStackSettings(
   public SpecStackSettings withSharedOf(SpecStackSettings stored) {
     SortedMap<VariableName, String> all = new TreeMap<>(stored.variables);
     all.keySet().removeIf(SpecStackSettings::isComputed);
-    variables.forEach(
-        (name, text) -> {
-          if (isComputed(name)) {
-            all.put(name, text);
-          }
-        });
+    variables.forEach((name, text) -> {
+      if (isComputed(name)) {
+        all.put(name, text);
+      }
+    });
     return new SpecStackSettings(settings, all);
   }
 
@@ -134,12 +133,11 @@ public record SpecStackSettings(
     variables.putAll(addressVariables(spec));
     spec.ingress()
         .internal()
-        .ifPresent(
-            internal -> {
-              variables.put(ADMIN_ENTRY_POINT, InternalIngress.ENTRY_POINT);
-              variables.put(INTERNAL_ADDRESS, InternalIngress.format(internal.addresses()));
-              variables.put(INTERNAL_PORT, String.valueOf(internal.port()));
-            });
+        .ifPresent(internal -> {
+          variables.put(ADMIN_ENTRY_POINT, InternalIngress.ENTRY_POINT);
+          variables.put(INTERNAL_ADDRESS, InternalIngress.format(internal.addresses()));
+          variables.put(INTERNAL_PORT, String.valueOf(internal.port()));
+        });
     if (!stack.equals(StackCatalogue.CORE_STACK)
         && StackCatalogue.declares(stack.value(), DOMAIN_VARIABLE)) {
       spec.ingress().domain().ifPresent(domain -> variables.put(DOMAIN_VARIABLE, domain.value()));

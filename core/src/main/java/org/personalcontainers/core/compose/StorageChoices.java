@@ -63,11 +63,10 @@ public record StorageChoices(SortedMap<String, Choice> bySource) {
           Stream.of(Choice.values())
               .filter(it -> separator > 0 && it.keyword().equals(item.substring(separator + 1)))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new InvalidValueException(
-                          "invalid storage " + InvalidValueException.quoted(item),
-                          "use SOURCE=KIND, such as ./data=shared; the kinds are auto, block, shared, local and external"));
+              .orElseThrow(() ->
+                  new InvalidValueException(
+                      "invalid storage " + InvalidValueException.quoted(item),
+                      "use SOURCE=KIND, such as ./data=shared; the kinds are auto, block, shared, local and external"));
       choices.put(normalize(item.substring(0, separator).strip()), choice);
     }
     return new StorageChoices(choices);
@@ -111,10 +110,9 @@ public record StorageChoices(SortedMap<String, Choice> bySource) {
   /** Returns the kinds that were chosen for relative bind mounts, and for what has become one. */
   public SortedMap<BindSourcePath, StorageKind> bindKinds() {
     SortedMap<BindSourcePath, StorageKind> kinds = new TreeMap<>();
-    bySource.forEach(
-        (source, choice) ->
-            bindSource(source)
-                .ifPresent(path -> choice.kind().ifPresent(kind -> kinds.put(path, kind))));
+    bySource.forEach((source, choice) ->
+        bindSource(source)
+            .ifPresent(path -> choice.kind().ifPresent(kind -> kinds.put(path, kind))));
     return kinds;
   }
 
@@ -154,10 +152,9 @@ public record StorageChoices(SortedMap<String, Choice> bySource) {
     return bySource.keySet().stream()
         .filter(source -> !mounted.contains(source))
         // The file need not mention a volume that the image declares.
-        .filter(
-            source ->
-                file.services().keySet().stream()
-                    .noneMatch(service -> isExternal(source) && source.startsWith(service + ":/")))
+        .filter(source ->
+            file.services().keySet().stream()
+                .noneMatch(service -> isExternal(source) && source.startsWith(service + ":/")))
         .filter(
             source -> bindSource(source).filter(path -> mounted.contains(path.value())).isEmpty())
         .toList();

@@ -69,9 +69,8 @@ public record SwarmConfigOrSecret(
   /** Returns the uncompressed content in base64. */
   public String base64() {
     return compressed
-        .map(
-            found ->
-                Base64.getEncoder().encodeToString(GzipCodec.decode(found.text().orElseThrow())))
+        .map(found ->
+            Base64.getEncoder().encodeToString(GzipCodec.decode(found.text().orElseThrow())))
         .orElse(content);
   }
 

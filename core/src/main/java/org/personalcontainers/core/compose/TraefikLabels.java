@@ -71,9 +71,8 @@ public final class TraefikLabels {
         .filter(label -> lowerCase(label.getKey()).endsWith(".forwardauth.address"))
         .map(Map.Entry::getValue)
         .filter(address -> !address.startsWith(LoginRoute.PLACEHOLDER))
-        .filter(
-            address ->
-                !address.matches("https?://(tasks\\.)?" + stack + "_[\\w-]+(:[0-9]+)?(/.*)?"));
+        .filter(address ->
+            !address.matches("https?://(tasks\\.)?" + stack + "_[\\w-]+(:[0-9]+)?(/.*)?"));
   }
 
   /**
@@ -106,10 +105,9 @@ public final class TraefikLabels {
   /** Returns the host names in the rules of all routers, in lower case. */
   public static List<String> hosts(Map<String, String> labels) {
     return labels.entrySet().stream()
-        .filter(
-            label ->
-                DEFINITION.matcher(lowerCase(label.getKey())).matches()
-                    && lowerCase(label.getKey()).endsWith(".rule"))
+        .filter(label ->
+            DEFINITION.matcher(lowerCase(label.getKey())).matches()
+                && lowerCase(label.getKey()).endsWith(".rule"))
         .flatMap(label -> HOSTS.matcher(lowerCase(label.getValue())).results())
         .flatMap(hosts -> QUOTED.matcher(hosts.group(1)).results())
         .map(host -> host.group(1))

@@ -117,13 +117,12 @@ public record HostChecks(
         .machine()
         .ifKnown()
         .flatMap(MachineStatus::ipvs)
-        .map(
-            available ->
-                available
-                    ? check.passed("The kernel has IPVS, for virtual IPs and the routing mesh.")
-                    : check.warning(
-                        "The kernel has no IPVS, so stacks are deployed with endpoint_mode: dnsrr and host-mode ports. A published port answers only on the nodes that run its service.",
-                        "To use virtual IPs and the routing mesh, install a kernel with the module ip_vs, reboot, and deploy the stacks again."))
+        .map(available ->
+            available
+                ? check.passed("The kernel has IPVS, for virtual IPs and the routing mesh.")
+                : check.warning(
+                    "The kernel has no IPVS, so stacks are deployed with endpoint_mode: dnsrr and host-mode ports. A published port answers only on the nodes that run its service.",
+                    "To use virtual IPs and the routing mesh, install a kernel with the module ip_vs, reboot, and deploy the stacks again."))
         .orElseGet(() -> check.skipped("The agent cannot tell whether the kernel has IPVS."));
   }
 
@@ -207,15 +206,14 @@ public record HostChecks(
       routes.stream()
           .filter(bridge -> bridge.dockerBridge() && !route.dockerBridge())
           .forEach(bridge -> others.put("Bridge " + bridge.device(), bridge.destination()));
-      others.forEach(
-          (name, subnet) -> {
-            if (route.destination().prefix() >= SHORTEST_PREFIX
-                && subnet.overlaps(route.destination())) {
-              overlaps.add(
-                  "%s (%s) overlaps %s on %s."
-                      .formatted(name, subnet, route.destination(), route.device()));
-            }
-          });
+      others.forEach((name, subnet) -> {
+        if (route.destination().prefix() >= SHORTEST_PREFIX
+            && subnet.overlaps(route.destination())) {
+          overlaps.add(
+              "%s (%s) overlaps %s on %s."
+                  .formatted(name, subnet, route.destination(), route.device()));
+        }
+      });
     }
     return overlaps;
   }
@@ -326,7 +324,8 @@ public record HostChecks(
         """
         If the cluster still exists, delete nothing, and run on another manager node: pcctl cluster status
         If this was the only manager, restore /var/lib/personal-containers/identity from a backup.
-        To reuse the node in a new cluster, see Uninstall in the troubleshooting guide.""";
+        To reuse the node in a new cluster, see Uninstall in the troubleshooting guide.\
+        """;
     return status.swarm().ifKnown().filter(SwarmMembership.Member.class::isInstance).isPresent()
         ? check("identity").failed(message, remedy)
         : check("identity").warning(message, remedy);

@@ -62,11 +62,10 @@ public final class SecretRedactor {
             .lines()
             .map(String::strip)
             .filter(line -> line.length() >= MIN_LENGTH)
-            .flatMap(
-                line -> {
-                  String json = JsonText.compact(new JsonValue.Text(line));
-                  return Stream.of(line, json.substring(1, json.length() - 1));
-                });
+            .flatMap(line -> {
+              String json = JsonText.compact(new JsonValue.Text(line));
+              return Stream.of(line, json.substring(1, json.length() - 1));
+            });
     return Stream.concat(
         lines,
         Stream.of(Base64.getEncoder().withoutPadding().encodeToString(secret.getBytes(UTF_8))));

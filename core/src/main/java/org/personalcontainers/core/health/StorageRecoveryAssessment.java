@@ -135,15 +135,14 @@ public record StorageRecoveryAssessment(
     List<String> warnings = new ArrayList<>();
     stored.stream()
         .filter(finding -> suggestsStaleCopy(finding, name, brick.node()))
-        .forEach(
-            finding ->
-                warnings.add(
-                    "%s may be stale, because %s was open before the failure (since %s): %s"
-                        .formatted(
-                            copy,
-                            finding.code(),
-                            finding.since().truncatedTo(ChronoUnit.SECONDS),
-                            finding.message())));
+        .forEach(finding ->
+            warnings.add(
+                "%s may be stale, because %s was open before the failure (since %s): %s"
+                    .formatted(
+                        copy,
+                        finding.code(),
+                        finding.since().truncatedTo(ChronoUnit.SECONDS),
+                        finding.message())));
     if (warnings.isEmpty()) {
       warnings.add(
           ("%s may be stale: if %s was off or disconnected earlier, it can lack the writes"
@@ -153,17 +152,16 @@ public record StorageRecoveryAssessment(
     Stream.ofNullable(health.get(brick.node()))
         .flatMap(storage -> storage.bricks().stream())
         .filter(known -> known.volume().equals(name) && known.path().equals(brick.path()))
-        .forEach(
-            known -> {
-              if (known.metadataMissing()) {
-                warnings.add(copy + " is damaged: its .glusterfs directory was deleted");
-              }
-              if (known.backlog().files() > 0) {
-                warnings.add(
-                    "%s has %d files that were not healed to the lost bricks; this copy's versions are kept"
-                        .formatted(copy, known.backlog().files()));
-              }
-            });
+        .forEach(known -> {
+          if (known.metadataMissing()) {
+            warnings.add(copy + " is damaged: its .glusterfs directory was deleted");
+          }
+          if (known.backlog().files() > 0) {
+            warnings.add(
+                "%s has %d files that were not healed to the lost bricks; this copy's versions are kept"
+                    .formatted(copy, known.backlog().files()));
+          }
+        });
     return warnings;
   }
 

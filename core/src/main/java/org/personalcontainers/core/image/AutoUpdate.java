@@ -25,10 +25,9 @@ public record AutoUpdate(UpdatePolicy policy, Optional<String> interval) {
   /** Returns empty without the label. Throws {@link InvalidValueException} for an invalid value. */
   public static Optional<AutoUpdate> of(Map<String, String> labels) {
     return Optional.ofNullable(labels.get(LABEL))
-        .map(
-            text ->
-                new AutoUpdate(
-                    UpdatePolicy.parse(text), Optional.ofNullable(labels.get(INTERVAL_LABEL))));
+        .map(text ->
+            new AutoUpdate(
+                UpdatePolicy.parse(text), Optional.ofNullable(labels.get(INTERVAL_LABEL))));
   }
 
   public static Duration parseInterval(String text) {

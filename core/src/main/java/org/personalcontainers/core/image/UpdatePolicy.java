@@ -53,11 +53,10 @@ public enum UpdatePolicy {
     return Stream.of(values())
         .filter(policy -> policy.label().equals(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new InvalidValueException(
-                    "invalid update policy " + InvalidValueException.quoted(text),
-                    "use digest, patch, minor or notify"));
+        .orElseThrow(() ->
+            new InvalidValueException(
+                "invalid update policy " + InvalidValueException.quoted(text),
+                "use digest, patch, minor or notify"));
   }
 
   public String label() {

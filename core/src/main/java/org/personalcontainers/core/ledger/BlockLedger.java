@@ -70,27 +70,19 @@ public record BlockLedger(
       }
       case LedgerEntry.BlockCreated(var name) ->
           volume(name)
-              .map(
-                  it ->
-                      with(
-                          name,
-                          new Volume(it.stack(), it.node(), it.generation(), it.held(), true)));
+              .map(it ->
+                  with(name, new Volume(it.stack(), it.node(), it.generation(), it.held(), true)));
       case LedgerEntry.BlockReleased(var name, _, long released, _) ->
           volume(name)
               .filter(it -> it.held() && it.generation() == released)
-              .map(
-                  it ->
-                      with(name, new Volume(it.stack(), it.node(), released, false, it.created())));
+              .map(it ->
+                  with(name, new Volume(it.stack(), it.node(), released, false, it.created())));
       case LedgerEntry.BlockDeleted(var name) ->
           volume(name)
               .filter(it -> !it.held())
-              .map(
-                  _ ->
-                      new BlockLedger(
-                          generation,
-                          SortedCopies.without(volumes, name),
-                          fenced,
-                          fenceGeneration));
+              .map(_ ->
+                  new BlockLedger(
+                      generation, SortedCopies.without(volumes, name), fenced, fenceGeneration));
       case LedgerEntry.FenceChanged(var nodes, long next) ->
           Optional.of(new BlockLedger(Math.max(generation, next), volumes, nodes, next))
               .filter(_ -> next > fenceGeneration && next >= generation);

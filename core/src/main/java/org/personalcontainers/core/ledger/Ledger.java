@@ -183,11 +183,8 @@ public record Ledger(
    */
   private Ledger withDirectoriesPending(NodeName node) {
     TreeMap<VolumeName, VolumeRecord> updated = new TreeMap<>(volumes);
-    updated.replaceAll(
-        (_, record) ->
-            record instanceof VolumeRecord.Local local
-                ? withDirectoriesPending(node, local)
-                : record);
+    updated.replaceAll((_, record) ->
+        record instanceof VolumeRecord.Local local ? withDirectoriesPending(node, local) : record);
     return copy(next -> next.volumes = updated);
   }
 
@@ -199,11 +196,10 @@ public record Ledger(
   }
 
   private Ledger with(long newRevision, SortedSet<NodeName> newRemoved) {
-    return copy(
-        next -> {
-          next.revision = newRevision;
-          next.removed = Optional.of(newRemoved);
-        });
+    return copy(next -> {
+      next.revision = newRevision;
+      next.removed = Optional.of(newRemoved);
+    });
   }
 
   Ledger with(SwarmRecord record) {
@@ -229,13 +225,12 @@ public record Ledger(
   /** Returns whether a Gluster volume has a brick on the node, or is about to get one. */
   public boolean hasBrickOn(NodeName node) {
     return volumes.values().stream()
-        .flatMap(
-            record ->
-                switch (record) {
-                  case VolumeRecord.Pending pending -> pending.bricks().stream();
-                  case VolumeRecord.Created created -> created.allBricks();
-                  case VolumeRecord.Local _ -> Stream.<BrickLocation>empty();
-                })
+        .flatMap(record ->
+            switch (record) {
+              case VolumeRecord.Pending pending -> pending.bricks().stream();
+              case VolumeRecord.Created created -> created.allBricks();
+              case VolumeRecord.Local _ -> Stream.<BrickLocation>empty();
+            })
         .anyMatch(brick -> brick.node().equals(node));
   }
 
@@ -285,11 +280,10 @@ public record Ledger(
   /** Returns the bricks that were created by hand and are still part of a volume. */
   public List<BrickLocation> adoptedBricks() {
     return volumes.values().stream()
-        .flatMap(
-            volume ->
-                volume instanceof VolumeRecord.Created created
-                    ? created.bricks().stream()
-                    : Stream.empty())
+        .flatMap(volume ->
+            volume instanceof VolumeRecord.Created created
+                ? created.bricks().stream()
+                : Stream.empty())
         .filter(brick -> brick.adoptedPath().isPresent())
         .toList();
   }

@@ -101,10 +101,8 @@ public final class LedgerWriter {
     return operations
         .conflictWith(task.scope())
         .map(other -> rejected("operation " + other.id() + " is still running"))
-        .orElseGet(
-            () ->
-                written(
-                    ledger.with(operations.withStarted(task, Operation.SPEC, ledger.revision()))));
+        .orElseGet(() ->
+            written(ledger.with(operations.withStarted(task, Operation.SPEC, ledger.revision()))));
   }
 
   private static Outcome updateOperation(

@@ -38,13 +38,11 @@ public record LoginCode(NodeName manager, String id) {
   public static Optional<Callback> findIn(String uri) {
     return Optional.of(IN_URI.matcher(uri))
         .filter(Matcher::matches)
-        .flatMap(
-            it ->
-                InvalidValueException.ifValid(
-                    () ->
-                        new Callback(
-                            it.group(1),
-                            new LoginCode(new NodeName(it.group(2)), it.group(3)),
-                            it.group(4))));
+        .flatMap(it ->
+            InvalidValueException.ifValid(() ->
+                new Callback(
+                    it.group(1),
+                    new LoginCode(new NodeName(it.group(2)), it.group(3)),
+                    it.group(4))));
   }
 }

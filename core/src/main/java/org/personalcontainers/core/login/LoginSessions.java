@@ -69,11 +69,10 @@ public record LoginSessions(
   public Optional<Session> signer(String signed, Function<Session, String> expected) {
     return sessions.stream()
         .filter(session -> signed.startsWith(session.id() + "-"))
-        .filter(
-            session ->
-                MessageDigest.isEqual(
-                    expected.apply(session).getBytes(StandardCharsets.UTF_8),
-                    signed.getBytes(StandardCharsets.UTF_8)))
+        .filter(session ->
+            MessageDigest.isEqual(
+                expected.apply(session).getBytes(StandardCharsets.UTF_8),
+                signed.getBytes(StandardCharsets.UTF_8)))
         .findFirst();
   }
 }

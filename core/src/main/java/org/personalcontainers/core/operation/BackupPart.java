@@ -30,12 +30,11 @@ public record BackupPart(
 
   /** Returns the name by which users select the part. */
   public String name() {
-    return dump.map(
-            it ->
-                it.service()
-                    + (it.engine().orElse(DatabaseEngine.MONGODB) == DatabaseEngine.MONGODB
-                        ? ".dump"
-                        : ".sql"))
+    return dump.map(it ->
+            it.service()
+                + (it.engine().orElse(DatabaseEngine.MONGODB) == DatabaseEngine.MONGODB
+                    ? ".dump"
+                    : ".sql"))
         .orElse(mount);
   }
 

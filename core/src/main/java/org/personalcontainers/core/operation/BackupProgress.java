@@ -48,11 +48,10 @@ public record BackupProgress(
 
   public <T extends BackupJob> List<T> jobs(Class<T> type) {
     return jobs.stream()
-        .flatMap(
-            it ->
-                it.job() instanceof BackgroundJob.Backup(BackupJob job, _) && type.isInstance(job)
-                    ? Stream.of(type.cast(job))
-                    : Stream.empty())
+        .flatMap(it ->
+            it.job() instanceof BackgroundJob.Backup(BackupJob job, _) && type.isInstance(job)
+                ? Stream.of(type.cast(job))
+                : Stream.empty())
         .toList();
   }
 
@@ -60,17 +59,16 @@ public record BackupProgress(
   public List<String> finishedParts() {
     return jobs.stream()
         .limit(results.size())
-        .flatMap(
-            it ->
-                switch (it.job()) {
-                  case BackgroundJob.Backup(BackupJob.SavePart job, _) ->
-                      Stream.of("saved " + job.part().name());
-                  case BackgroundJob.Backup(BackupJob.RestorePart job, _) ->
-                      Stream.of("restored " + job.saved().part().name());
-                  case BackgroundJob.Backup(BackupJob.TestPart job, _) ->
-                      Stream.of("verified " + job.saved().part().name());
-                  default -> Stream.<String>empty();
-                })
+        .flatMap(it ->
+            switch (it.job()) {
+              case BackgroundJob.Backup(BackupJob.SavePart job, _) ->
+                  Stream.of("saved " + job.part().name());
+              case BackgroundJob.Backup(BackupJob.RestorePart job, _) ->
+                  Stream.of("restored " + job.saved().part().name());
+              case BackgroundJob.Backup(BackupJob.TestPart job, _) ->
+                  Stream.of("verified " + job.saved().part().name());
+              default -> Stream.<String>empty();
+            })
         .toList();
   }
 

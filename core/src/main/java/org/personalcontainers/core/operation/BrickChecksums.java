@@ -29,15 +29,13 @@ public record BrickChecksums(List<Integer> buckets, Optional<SortedMap<String, I
     HexFormat hex = HexFormat.of();
     StringBuilder text = new StringBuilder();
     buckets.forEach(checksum -> text.append(hex.toHexDigits(checksum)));
-    examples.ifPresent(
-        files -> {
-          text.append('\n').append(EXAMPLES);
-          files.forEach(
-              (path, checksum) ->
-                  text.append('\n')
-                      .append(hex.toHexDigits(checksum))
-                      .append(path.replaceAll("\\p{Cntrl}", "?")));
-        });
+    examples.ifPresent(files -> {
+      text.append('\n').append(EXAMPLES);
+      files.forEach((path, checksum) ->
+          text.append('\n')
+              .append(hex.toHexDigits(checksum))
+              .append(path.replaceAll("\\p{Cntrl}", "?")));
+    });
     return text.toString();
   }
 

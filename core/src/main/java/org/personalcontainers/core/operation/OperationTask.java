@@ -392,12 +392,11 @@ public sealed interface OperationTask {
           action instanceof BackupAction.Restore restore ? restore.stage().name() : "job";
       return stage.toLowerCase(Locale.ROOT)
           + progress
-              .map(
-                  it ->
-                      "-"
-                          + it.results().size()
-                          + "-"
-                          + Long.toString(it.startedAt().toEpochMilli(), 36))
+              .map(it ->
+                  "-"
+                      + it.results().size()
+                      + "-"
+                      + Long.toString(it.startedAt().toEpochMilli(), 36))
               .orElse("");
     }
 
@@ -477,15 +476,13 @@ public sealed interface OperationTask {
      */
     public static Optional<ReplicateVolume> unfinished(Ledger ledger, VolumeName volume) {
       return ledger.operations().unfinished().reversed().stream()
-          .filter(
-              operation ->
-                  operation.task() instanceof ReplicateVolume task && task.name.equals(volume))
+          .filter(operation ->
+              operation.task() instanceof ReplicateVolume task && task.name.equals(volume))
           .findFirst()
-          .filter(
-              operation ->
-                  operation.isRunning()
-                      || (operation.state() == Operation.State.FAILED
-                          && ledger.volumes().get(volume) instanceof VolumeRecord.Created))
+          .filter(operation ->
+              operation.isRunning()
+                  || (operation.state() == Operation.State.FAILED
+                      && ledger.volumes().get(volume) instanceof VolumeRecord.Created))
           .map(operation -> (ReplicateVolume) operation.task());
     }
 

@@ -123,12 +123,11 @@ public record Operations(List<Operation> all) {
   /** Returns the restore that has written only a part of the cluster's shared files. */
   public Optional<Operation> partialSharedFiles() {
     return unfinished().stream()
-        .filter(
-            it ->
-                !it.isRunning()
-                    && it.task() instanceof OperationTask.Backup task
-                    && task.writes()
-                    && task.action().stack().isEmpty())
+        .filter(it ->
+            !it.isRunning()
+                && it.task() instanceof OperationTask.Backup task
+                && task.writes()
+                && task.action().stack().isEmpty())
         .findFirst();
   }
 
@@ -168,15 +167,14 @@ public record Operations(List<Operation> all) {
   private Operations interruptedBy(Operation cause) {
     return new Operations(
         all.stream()
-            .map(
-                other ->
-                    cause.isRunning()
-                            && other.isRunning()
-                            && !other.id().equals(cause.id())
-                            && other.task() instanceof OperationTask.Backup backup
-                            && OperationExclusion.interrupts(cause.task(), backup)
-                        ? other.withTask(new OperationTask.Backup(backup.action()))
-                        : other)
+            .map(other ->
+                cause.isRunning()
+                        && other.isRunning()
+                        && !other.id().equals(cause.id())
+                        && other.task() instanceof OperationTask.Backup backup
+                        && OperationExclusion.interrupts(cause.task(), backup)
+                    ? other.withTask(new OperationTask.Backup(backup.action()))
+                    : other)
             .toList());
   }
 

@@ -53,12 +53,11 @@ public final class BlockPlacement {
     }
     input
         .stacks()
-        .forEach(
-            (stack, desired) -> {
-              if (desired instanceof DesiredStack.Running running) {
-                running.blockVolumeGroups().forEach(group -> claim(stack, group));
-              }
-            });
+        .forEach((stack, desired) -> {
+          if (desired instanceof DesiredStack.Running running) {
+            running.blockVolumeGroups().forEach(group -> claim(stack, group));
+          }
+        });
     input.ledger().operations().running(OperationTask.MoveData.class).forEach(this::claim);
     input.ledger().operations().running(OperationTask.ResolveCopies.class).forEach(this::claim);
     for (var task : input.ledger().operations().running(OperationTask.SelfTest.class)) {
@@ -174,19 +173,17 @@ public final class BlockPlacement {
   public List<ServiceStatus> services(BlockVolumeGroup group) {
     return stacks(group)
         .flatMap(stack -> input.observedStack(stack).stream())
-        .flatMap(
-            stack ->
-                group.services().stream()
-                    .flatMap(name -> Stream.ofNullable(stack.services().get(name))))
+        .flatMap(stack ->
+            group.services().stream()
+                .flatMap(name -> Stream.ofNullable(stack.services().get(name))))
         .toList();
   }
 
   private Stream<StackName> stacks(BlockVolumeGroup group) {
     return input.stacks().keySet().stream()
-        .filter(
-            stack ->
-                input.stacks().get(stack) instanceof DesiredStack.Running run
-                    && run.blockVolumeGroups().contains(group));
+        .filter(stack ->
+            input.stacks().get(stack) instanceof DesiredStack.Running run
+                && run.blockVolumeGroups().contains(group));
   }
 
   /** The agent adds the constraints for the architectures of the images when it deploys. */
@@ -236,10 +233,9 @@ public final class BlockPlacement {
   private long load(NodeName node) {
     return ledger.heldBy(node).size()
         + claims.entrySet().stream()
-            .filter(
-                claim ->
-                    ledger.holder(claim.getKey()).isEmpty()
-                        && claim.getValue().target().equals(Optional.of(node)))
+            .filter(claim ->
+                ledger.holder(claim.getKey()).isEmpty()
+                    && claim.getValue().target().equals(Optional.of(node)))
             .count();
   }
 
@@ -288,11 +284,10 @@ public final class BlockPlacement {
   private boolean isDrained(NodeName node, BlockVolumeGroup group) {
     return input.drains(node)
         && input.member(node).stream()
-            .allMatch(
-                member ->
-                    member.availability() == Availability.DRAIN
-                        || group.volumes().stream()
-                            .noneMatch(volume -> member.labels().containsKey(volume.label())));
+            .allMatch(member ->
+                member.availability() == Availability.DRAIN
+                    || group.volumes().stream()
+                        .noneMatch(volume -> member.labels().containsKey(volume.label())));
   }
 
   private boolean hasAvailability(NodeName node, Availability availability) {
@@ -309,11 +304,10 @@ public final class BlockPlacement {
   private boolean isDown(NodeName node) {
     return input
         .swarm()
-        .filter(
-            view ->
-                view.cluster().nodes().values().stream()
-                    .filter(member -> member.hostname().equals(node))
-                    .allMatch(member -> member.isDown() || (!member.isReady() && isSilent(node))))
+        .filter(view ->
+            view.cluster().nodes().values().stream()
+                .filter(member -> member.hostname().equals(node))
+                .allMatch(member -> member.isDown() || (!member.isReady() && isSilent(node))))
         .isPresent();
   }
 
@@ -368,24 +362,22 @@ public final class BlockPlacement {
   private boolean isChanging(StackName name) {
     return input
         .observedStacks()
-        .map(
-            stacks ->
-                Optional.ofNullable(stacks.get(name))
-                    .filter(stack -> !isDeployed(name, stack))
-                    .isPresent())
+        .map(stacks ->
+            Optional.ofNullable(stacks.get(name))
+                .filter(stack -> !isDeployed(name, stack))
+                .isPresent())
         .orElse(true);
   }
 
   private boolean isDeployed(StackName name, StackStatus actual) {
     return input.stacks().get(name) instanceof DesiredStack.Running running
         && actual.services().entrySet().stream()
-            .allMatch(
-                service ->
-                    service.getValue().rollout() == ServiceStatus.Rollout.STEADY
-                        && service
-                            .getValue()
-                            .content()
-                            .equals(Optional.ofNullable(running.services().get(service.getKey()))));
+            .allMatch(service ->
+                service.getValue().rollout() == ServiceStatus.Rollout.STEADY
+                    && service
+                        .getValue()
+                        .content()
+                        .equals(Optional.ofNullable(running.services().get(service.getKey()))));
   }
 
   /** Returns whether a block volume of the stack is still attached, although it is not needed. */
@@ -393,14 +385,13 @@ public final class BlockPlacement {
     return ledger.volumes().entrySet().stream()
         .filter(
             entry -> entry.getValue().stack().equals(stack) && !claims.containsKey(entry.getKey()))
-        .anyMatch(
-            entry ->
-                entry
-                    .getValue()
-                    .holder()
-                    .flatMap(this::status)
-                    .flatMap(status -> status.device(entry.getKey()))
-                    .isPresent());
+        .anyMatch(entry ->
+            entry
+                .getValue()
+                .holder()
+                .flatMap(this::status)
+                .flatMap(status -> status.device(entry.getKey()))
+                .isPresent());
   }
 
   /** Returns a block volume of the service whose label no ready node has. */
@@ -409,11 +400,10 @@ public final class BlockPlacement {
     return run.blockVolumeGroups().stream()
         .filter(group -> group.services().contains(service))
         .flatMap(group -> group.volumes().stream())
-        .filter(
-            volume ->
-                input.swarm().stream()
-                    .flatMap(view -> view.cluster().nodes().values().stream())
-                    .noneMatch(node -> node.isReady() && node.labels().containsKey(volume.label())))
+        .filter(volume ->
+            input.swarm().stream()
+                .flatMap(view -> view.cluster().nodes().values().stream())
+                .noneMatch(node -> node.isReady() && node.labels().containsKey(volume.label())))
         .findFirst();
   }
 }

@@ -61,11 +61,10 @@ public record BrickFenceCheck(PlanningInput input) {
     return input
         .status(node)
         .flatMap(NodeStatus::blocks)
-        .filter(
-            status ->
-                status.fenceEnforced()
-                    && status.fence().generation() == ledger().fenceGeneration()
-                    && status.fence().nodes().equals(ledger().fenced()))
+        .filter(status ->
+            status.fenceEnforced()
+                && status.fence().generation() == ledger().fenceGeneration()
+                && status.fence().nodes().equals(ledger().fenced()))
         .isPresent();
   }
 

@@ -209,10 +209,8 @@ public final class FailoverCheck {
       } else {
         List<NodeName> ready =
             others.stream()
-                .filter(
-                    node ->
-                        unit.values().stream()
-                            .allMatch(standby(input, node).orElseThrow()::hasImage))
+                .filter(node ->
+                    unit.values().stream().allMatch(standby(input, node).orElseThrow()::hasImage))
                 .toList();
         if (ready.isEmpty()) {
           others.forEach(

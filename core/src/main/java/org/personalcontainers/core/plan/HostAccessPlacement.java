@@ -60,18 +60,13 @@ public record HostAccessPlacement(PlanningInput input) {
     return status(node)
         .flatMap(status -> status.wiredLanOf(address))
         .map(lan -> new HostAccessStatus.Link(lan.parent(), lan.subnet(), Optional.empty()))
-        .or(
-            () ->
-                macvlanOf(address)
-                    .filter(
-                        network ->
-                            wired.filter(all -> all.contains(network.parent().value())).isPresent())
-                    .map(
-                        network ->
-                            new HostAccessStatus.Link(
-                                network.parent(),
-                                network.subnet(),
-                                Optional.of(network.gateway()))));
+        .or(() ->
+            macvlanOf(address)
+                .filter(network ->
+                    wired.filter(all -> all.contains(network.parent().value())).isPresent())
+                .map(network ->
+                    new HostAccessStatus.Link(
+                        network.parent(), network.subnet(), Optional.of(network.gateway()))));
   }
 
   public Optional<NetworkSpec.Macvlan> macvlanOf(IpAddress address) {
@@ -120,12 +115,11 @@ public record HostAccessPlacement(PlanningInput input) {
   private Optional<SwarmNode> member(NodeName node) {
     return input
         .member(node)
-        .or(
-            () ->
-                input.swarm().stream()
-                    .flatMap(view -> view.cluster().nodes().values().stream())
-                    .filter(member -> member.hostname().equals(node))
-                    .findFirst());
+        .or(() ->
+            input.swarm().stream()
+                .flatMap(view -> view.cluster().nodes().values().stream())
+                .filter(member -> member.hostname().equals(node))
+                .findFirst());
   }
 
   /**

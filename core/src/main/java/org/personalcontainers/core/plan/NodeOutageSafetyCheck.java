@@ -83,11 +83,10 @@ public final class NodeOutageSafetyCheck {
     input.disruptingJobs().forEach(job -> reasons.add("job " + job + " is interrupting a node"));
     input.ledger().operations().blocking().stream()
         .filter(operation -> !ignored.contains(operation) && uses(input, operation, node))
-        .forEach(
-            operation ->
-                reasons.add(
-                    "operation %s (%s) is running on %s"
-                        .formatted(operation.id(), operation.task().description(), node)));
+        .forEach(operation ->
+            reasons.add(
+                "operation %s (%s) is running on %s"
+                    .formatted(operation.id(), operation.task().description(), node)));
     return reasons.isEmpty() ? new Result.Safe() : new Result.Unsafe(reasons);
   }
 
@@ -109,11 +108,10 @@ public final class NodeOutageSafetyCheck {
         };
     return input
         .status(node)
-        .filter(
-            status ->
-                inScope
-                    || status.jobs().stream()
-                        .anyMatch(job -> job.id().operation().equals(operation.id())))
+        .filter(status ->
+            inScope
+                || status.jobs().stream()
+                    .anyMatch(job -> job.id().operation().equals(operation.id())))
         .isPresent();
   }
 

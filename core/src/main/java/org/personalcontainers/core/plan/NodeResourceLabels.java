@@ -27,11 +27,10 @@ public final class NodeResourceLabels {
   private static void updateShares(HostStatus host, SortedMap<LabelName, String> labels) {
     labels.keySet().removeIf(label -> label.value().startsWith(ShareName.LABEL_PREFIX));
     host.sharesOrNone()
-        .forEach(
-            (name, share) -> {
-              if (share.isMounted()) {
-                labels.put(name.label(), "true");
-              }
-            });
+        .forEach((name, share) -> {
+          if (share.isMounted()) {
+            labels.put(name.label(), "true");
+          }
+        });
   }
 }

@@ -23,11 +23,10 @@ public record PlacementConstraints(List<String> constraints) {
   /** A constraint on an attribute that is unknown here, such as an engine label, is satisfied. */
   public boolean allow(SwarmNode node) {
     return parsed()
-        .allMatch(
-            constraint -> {
-              boolean expected = constraint.group(2).equals("==");
-              return attributeEquals(node, constraint).orElse(expected) == expected;
-            });
+        .allMatch(constraint -> {
+          boolean expected = constraint.group(2).equals("==");
+          return attributeEquals(node, constraint).orElse(expected) == expected;
+        });
   }
 
   /** Returns whether every constraint is on an attribute that is known here. */

@@ -127,13 +127,11 @@ public final class PlanningInput {
   private static SortedMap<NodeName, NodeStatus> statuses(
       SortedMap<NodeName, Observation> observations, Ledger ledger) {
     TreeMap<NodeName, NodeStatus> statuses = new TreeMap<>();
-    observations.forEach(
-        (name, observation) -> {
-          if (observation instanceof Observation.Reachable(NodeStatus status, var jobs)) {
-            statuses.put(
-                name, ledger.lostNodes().contains(name) ? withoutFormerState(status) : status);
-          }
-        });
+    observations.forEach((name, observation) -> {
+      if (observation instanceof Observation.Reachable(NodeStatus status, var jobs)) {
+        statuses.put(name, ledger.lostNodes().contains(name) ? withoutFormerState(status) : status);
+      }
+    });
     return SortedCopies.copy(statuses);
   }
 
@@ -160,23 +158,20 @@ public final class PlanningInput {
         .max(
             Comparator.comparingLong(PlanningInput::readyNodes)
                 .thenComparingLong(PlanningInput::asOf))
-        .map(
-            view ->
-                new SwarmView(
-                    view.via(),
-                    new UnhealthyContainers(statuses.values()).correct(view.cluster())));
+        .map(view ->
+            new SwarmView(
+                view.via(), new UnhealthyContainers(statuses.values()).correct(view.cluster())));
   }
 
   private SortedMap<NodeName, SwarmStatus> viewsOfOwnSwarm() {
     TreeMap<NodeName, SwarmStatus> ownViews = new TreeMap<>();
     if (ledger.swarm() instanceof SwarmRecord.Created(var id)) {
-      statuses.forEach(
-          (node, status) ->
-              status
-                  .cluster()
-                  .ifKnown()
-                  .filter(cluster -> cluster.id().equals(id))
-                  .ifPresent(cluster -> ownViews.put(node, cluster)));
+      statuses.forEach((node, status) ->
+          status
+              .cluster()
+              .ifKnown()
+              .filter(cluster -> cluster.id().equals(id))
+              .ifPresent(cluster -> ownViews.put(node, cluster)));
     }
     return ownViews;
   }
@@ -268,14 +263,11 @@ public final class PlanningInput {
   /** Returns the reachable nodes that have the floating address of the spec. */
   public List<NodeName> vipHolders() {
     return statuses.keySet().stream()
-        .filter(
-            node ->
-                vip(node)
-                    .filter(
-                        it ->
-                            it.held()
-                                && spec.ingress().vip().equals(Optional.of(it.config().address())))
-                    .isPresent())
+        .filter(node ->
+            vip(node)
+                .filter(it ->
+                    it.held() && spec.ingress().vip().equals(Optional.of(it.config().address())))
+                .isPresent())
         .toList();
   }
 
@@ -316,12 +308,10 @@ public final class PlanningInput {
     spec.nodes().values().stream()
         .filter(node -> !ledger.lostNodes().contains(node.name()))
         .forEach(node -> addresses.add(node.address()));
-    swarm.ifPresent(
-        view ->
-            view.cluster().nodes().values().stream()
-                .filter(
-                    member -> !hasMoved(member) && !ledger.lostNodes().contains(member.hostname()))
-                .forEach(member -> addresses.add(member.address())));
+    swarm.ifPresent(view ->
+        view.cluster().nodes().values().stream()
+            .filter(member -> !hasMoved(member) && !ledger.lostNodes().contains(member.hostname()))
+            .forEach(member -> addresses.add(member.address())));
     addresses.remove(IpAddress.UNSPECIFIED);
     return SortedCopies.copy(addresses);
   }
@@ -415,10 +405,8 @@ public final class PlanningInput {
   private boolean isExpected(HostStatus host, IpAddress address) {
     return allowedAddresses().contains(address)
         || host.hosts().entrySet().stream()
-            .anyMatch(
-                entry ->
-                    entry.getValue().equals(address)
-                        && !ledger.lostNodes().contains(entry.getKey()));
+            .anyMatch(entry ->
+                entry.getValue().equals(address) && !ledger.lostNodes().contains(entry.getKey()));
   }
 
   /**
@@ -439,13 +427,12 @@ public final class PlanningInput {
 
   /** Returns the swarm node whose ID the node reports, once it has registered its host name. */
   public Optional<SwarmNode> member(NodeName node) {
-    return swarm.flatMap(
-        view ->
-            known(node, NodeStatus::swarm)
-                .filter(SwarmMembership.Member.class::isInstance)
-                .map(SwarmMembership.Member.class::cast)
-                .flatMap(member -> view.cluster().node(member.id()))
-                .filter(member -> !member.isUnregistered()));
+    return swarm.flatMap(view ->
+        known(node, NodeStatus::swarm)
+            .filter(SwarmMembership.Member.class::isInstance)
+            .map(SwarmMembership.Member.class::cast)
+            .flatMap(member -> view.cluster().node(member.id()))
+            .filter(member -> !member.isUnregistered()));
   }
 
   /** Returns the state of a share of the spec on each node whose state is known. */
@@ -454,15 +441,13 @@ public final class PlanningInput {
     SortedMap<NodeName, ShareStatus> all = new TreeMap<>();
     for (NodeName node : spec().nodes().keySet()) {
       known(node, NodeStatus::host)
-          .ifPresent(
-              host ->
-                  all.put(
-                      node,
-                      Optional.ofNullable(host.sharesOrNone().get(share))
-                          .filter(it -> it.config().equals(config))
-                          .orElse(
-                              new ShareStatus(
-                                  config, ShareStatus.State.MOUNTING, Optional.empty()))));
+          .ifPresent(host ->
+              all.put(
+                  node,
+                  Optional.ofNullable(host.sharesOrNone().get(share))
+                      .filter(it -> it.config().equals(config))
+                      .orElse(
+                          new ShareStatus(config, ShareStatus.State.MOUNTING, Optional.empty()))));
     }
     return all;
   }

@@ -45,11 +45,10 @@ public record StartOrder(DesiredStack.Running desired, Map<ServiceName, ServiceS
   public List<ServiceName> unavailableDatabasesOf(ServiceName service) {
     return desired.dependenciesOf(service).stream()
         .map(ServiceDependency::service)
-        .filter(
-            name ->
-                Optional.ofNullable(observed.get(name))
-                    .filter(ServiceStatus::isUnavailableDatabase)
-                    .isPresent())
+        .filter(name ->
+            Optional.ofNullable(observed.get(name))
+                .filter(ServiceStatus::isUnavailableDatabase)
+                .isPresent())
         .toList();
   }
 

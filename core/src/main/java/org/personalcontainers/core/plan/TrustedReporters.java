@@ -34,10 +34,8 @@ record TrustedReporters(
     SortedMap<NodeName, SwarmStatus> trusted = new TreeMap<>(views);
     trusted
         .keySet()
-        .removeIf(
-            node ->
-                !alwaysTrusted.containsKey(node)
-                    && !isReportedAsManager(node, alwaysTrusted.values()));
+        .removeIf(node ->
+            !alwaysTrusted.containsKey(node) && !isReportedAsManager(node, alwaysTrusted.values()));
     return trusted;
   }
 
@@ -63,9 +61,8 @@ record TrustedReporters(
         statuses.values().stream().filter(status -> raftMembers.contains(status.node())).toList();
     return reachable.size() * 2 > raftMembers.size()
         && reachable.stream()
-            .noneMatch(
-                raftMember ->
-                    mightBeSwarmManager(raftMember) && !isInOtherSwarm(raftMember, ownViews));
+            .noneMatch(raftMember ->
+                mightBeSwarmManager(raftMember) && !isInOtherSwarm(raftMember, ownViews));
   }
 
   /** A node that still manages another swarm will not report on this one. */

@@ -16,12 +16,11 @@ public record AlertUrl(String value) {
     if (secretIn(value).isEmpty()) {
       URI url =
           parse(value)
-              .orElseThrow(
-                  () ->
-                      new InvalidValueException(
-                          "invalid URL",
-                          "use a URL that starts with https:// or http://, or secret:NAME for a"
-                              + " secret that contains it"));
+              .orElseThrow(() ->
+                  new InvalidValueException(
+                      "invalid URL",
+                      "use a URL that starts with https:// or http://, or secret:NAME for a"
+                          + " secret that contains it"));
       if (url.getRawUserInfo() != null) {
         throw new InvalidValueException(
             "the URL contains credentials",

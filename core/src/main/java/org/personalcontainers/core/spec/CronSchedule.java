@@ -60,15 +60,14 @@ public record CronSchedule(String value) implements StringValue<CronSchedule> {
     return Stream.iterate(LocalDate.ofInstant(now, zone), day -> day.plusDays(direction))
         .limit(MAX_DAYS)
         .filter(day -> matches(fields, day))
-        .map(
-            day ->
-                fields.get(1).stream()
-                    .boxed()
-                    .flatMap(
-                        hour -> fields.get(0).stream().mapToObj(minute -> day.atTime(hour, minute)))
-                    .map(time -> time.atZone(zone).toInstant())
-                    .sorted()
-                    .toList());
+        .map(day ->
+            fields.get(1).stream()
+                .boxed()
+                .flatMap(
+                    hour -> fields.get(0).stream().mapToObj(minute -> day.atTime(hour, minute)))
+                .map(time -> time.atZone(zone).toInstant())
+                .sorted()
+                .toList());
   }
 
   /** As in cron, either kind of day is enough if both are restricted. */

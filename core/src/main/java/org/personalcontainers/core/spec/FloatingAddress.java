@@ -36,9 +36,7 @@ public record FloatingAddress(
             .filter(IpAddress::isIpv4);
     return ingress
         .vip()
-        .map(
-            vip ->
-                new FloatingAddress(
-                    vip, self.address(), new TreeSet<>(peers.toList()), checksIngress));
+        .map(vip ->
+            new FloatingAddress(vip, self.address(), new TreeSet<>(peers.toList()), checksIngress));
   }
 }

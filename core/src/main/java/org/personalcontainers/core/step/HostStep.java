@@ -138,10 +138,8 @@ public sealed interface HostStep extends NodeStep {
     @Override
     public String action() {
       return config
-          .map(
-              it ->
-                  "mount %s at %s (not replicated, not backed up)"
-                      .formatted(it.url(), share.path()))
+          .map(it ->
+              "mount %s at %s (not replicated, not backed up)".formatted(it.url(), share.path()))
           .orElse("unmount " + share.path());
     }
 

@@ -143,11 +143,10 @@ public final class PredictedState {
 
   /** Changes a volume on every node that has it. */
   void updateVolume(VolumeName name, UnaryOperator<GlusterVolume> change) {
-    updateVolumes(
-        all -> {
-          GlusterVolume volume = all.get(name);
-          return volume == null ? all : SortedCopies.with(all, name, change.apply(volume));
-        });
+    updateVolumes(all -> {
+      GlusterVolume volume = all.get(name);
+      return volume == null ? all : SortedCopies.with(all, name, change.apply(volume));
+    });
   }
 
   Brick brick(BrickLocation location, Brick.State state) {

@@ -64,18 +64,16 @@ public sealed interface StorageStep extends NodeStep {
         all.put(state.pool(side).self(), connectedPeer(state.pool(side).self(), side));
       }
       var volumes = state.volumes(state.volumes(peer).isEmpty() ? node : peer);
-      state.updateAll(
-          status ->
-              status
-                  .pool()
-                  .ifKnown()
-                  .map(GlusterPool::self)
-                  .filter(all::containsKey)
-                  .map(
-                      self ->
-                          withPool(status, self, SortedCopies.without(all, self))
-                              .withVolumes(Fact.known(volumes)))
-                  .orElse(status));
+      state.updateAll(status ->
+          status
+              .pool()
+              .ifKnown()
+              .map(GlusterPool::self)
+              .filter(all::containsKey)
+              .map(self ->
+                  withPool(status, self, SortedCopies.without(all, self))
+                      .withVolumes(Fact.known(volumes)))
+              .orElse(status));
     }
   }
 
@@ -522,15 +520,12 @@ public sealed interface StorageStep extends NodeStep {
 
     @Override
     public void predict(PredictedState state) {
-      state.updateAll(
-          status ->
-              status.withPool(
-                  status
-                      .pool()
-                      .map(
-                          pool ->
-                              new GlusterPool(
-                                  pool.self(), SortedCopies.without(pool.peers(), expected)))));
+      state.updateAll(status ->
+          status.withPool(
+              status
+                  .pool()
+                  .map(pool ->
+                      new GlusterPool(pool.self(), SortedCopies.without(pool.peers(), expected)))));
     }
   }
 

@@ -425,10 +425,9 @@ public sealed interface SwarmStep extends NodeStep {
       TreeMap<ServiceName, ServiceStatus> services = new TreeMap<>();
       state
           .desiredServices(stack)
-          .forEach(
-              (name, hash) ->
-                  services.put(
-                      name, ServiceStatus.builder("(new)").content(Optional.of(hash)).build()));
+          .forEach((name, hash) ->
+              services.put(
+                  name, ServiceStatus.builder("(new)").content(Optional.of(hash)).build()));
       state.updateSwarm(current -> current.withStack(stack, new StackStatus(services)));
     }
   }

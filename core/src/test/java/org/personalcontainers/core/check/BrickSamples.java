@@ -100,9 +100,8 @@ final class BrickSamples {
                 s ->
                     s.withHost(
                         s.host()
-                            .map(
-                                host ->
-                                    host.toBuilder().unmounted(Fact.unknown("no fstab")).build())))
+                            .map(host ->
+                                host.toBuilder().unmounted(Fact.unknown("no fstab")).build())))
             .plan(StepFixtures.writeLedger(new LedgerEntry.VolumePending(DOCKER, bricks(1)))),
         fresh().plan(StepFixtures.writeLedger(new LedgerEntry.VolumePending(DOCKER, bricks(1)))));
   }
@@ -157,14 +156,12 @@ final class BrickSamples {
   private static ClusterFixture withBricks(int number, BrickContent content) {
     ClusterFixture fixture = fresh().write(new LedgerEntry.VolumePending(DOCKER, bricks(number)));
     bricks(number)
-        .forEach(
-            location ->
-                fixture.update(
-                    location.node(),
-                    s ->
-                        s.withBricks(
-                            Fact.known(
-                                StatusFixtures.brickRoots(number, content, location.node())))));
+        .forEach(location ->
+            fixture.update(
+                location.node(),
+                s ->
+                    s.withBricks(
+                        Fact.known(StatusFixtures.brickRoots(number, content, location.node())))));
     return withPool(fixture);
   }
 

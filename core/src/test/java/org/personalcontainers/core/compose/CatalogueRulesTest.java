@@ -68,11 +68,10 @@ class CatalogueRulesTest {
     Optional<YamlNode> found = Optional.of(node);
     for (String key : path) {
       found =
-          found.flatMap(
-              parent ->
-                  parent instanceof YamlNode.Mapping mapping
-                      ? mapping.entry(key).map(YamlNode.Entry::value)
-                      : Optional.empty());
+          found.flatMap(parent ->
+              parent instanceof YamlNode.Mapping mapping
+                  ? mapping.entry(key).map(YamlNode.Entry::value)
+                  : Optional.empty());
     }
     return found;
   }

@@ -101,15 +101,11 @@ class SecretReferencesTest {
             .file();
     parsed
         .services()
-        .forEach(
-            (name, service) ->
-                assertEquals(
-                    resolved.services().get(name),
-                    new ContentHash(
-                        service
-                            .metadata()
-                            .deployLabels()
-                            .getOrDefault(ServiceHashLabel.NAME, ""))));
+        .forEach((name, service) ->
+            assertEquals(
+                resolved.services().get(name),
+                new ContentHash(
+                    service.metadata().deployLabels().getOrDefault(ServiceHashLabel.NAME, ""))));
   }
 
   /** The stack name plus the first secret's name is a suffix of the second's swarm name. */
@@ -136,11 +132,10 @@ class SecretReferencesTest {
                 new TreeMap<>(Map.of(db, secretWith("one"), longer, secretWith("two"))));
     assertEquals(2, names(resolved).size());
     names(resolved)
-        .forEach(
-            name ->
-                assertTrue(
-                    resolved.stack().compose().contains("name: " + name.value() + "\n"),
-                    name + " in " + resolved.stack().compose()));
+        .forEach(name ->
+            assertTrue(
+                resolved.stack().compose().contains("name: " + name.value() + "\n"),
+                name + " in " + resolved.stack().compose()));
   }
 
   @Test

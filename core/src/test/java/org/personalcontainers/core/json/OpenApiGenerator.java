@@ -69,9 +69,8 @@ final class OpenApiGenerator {
   private Map<String, Object> components() {
     String codes =
         Arrays.stream(ErrorCode.values())
-            .map(
-                code ->
-                    "`" + lowerCase(code.name()).replace('_', '-') + "` (" + code.status() + ")")
+            .map(code ->
+                "`" + lowerCase(code.name()).replace('_', '-') + "` (" + code.status() + ")")
             .collect(Collectors.joining(", ", "An error. Codes and their statuses: ", ""));
     return object(
         "securitySchemes",

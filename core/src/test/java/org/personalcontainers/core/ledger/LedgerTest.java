@@ -26,9 +26,8 @@ class LedgerTest {
   private static SortedMap<NodeName, BrickLocation> locations(List<NodeName> nodes) {
     HostPath root = new HostPath("/gluster/volumes/docker");
     TreeMap<NodeName, BrickLocation> locations = new TreeMap<>();
-    nodes.forEach(
-        node ->
-            locations.put(node, new BrickLocation(node, root, 1, new BrickId("docker/" + node))));
+    nodes.forEach(node ->
+        locations.put(node, new BrickLocation(node, root, 1, new BrickId("docker/" + node))));
     return locations;
   }
 

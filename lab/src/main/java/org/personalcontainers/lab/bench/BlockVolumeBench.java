@@ -62,17 +62,17 @@ record BlockVolumeBench(RealLab lab, RealNode client) {
   private void deploy(String load) {
     String compose =
         """
-      services:
-        client:
-          image: %s
-          entrypoint: [sh, -c, "while :; do %s; done"]
-          stop_signal: SIGKILL
-          volumes: [data:/data]
-          deploy:
-            placement: {constraints: [node.hostname == %s]}
-      volumes:
-        data: {x-initial-size: %dM}
-      """
+        services:
+          client:
+            image: %s
+            entrypoint: [sh, -c, "while :; do %s; done"]
+            stop_signal: SIGKILL
+            volumes: [data:/data]
+            deploy:
+              placement: {constraints: [node.hostname == %s]}
+        volumes:
+          data: {x-initial-size: %dM}
+        """
             .formatted(DatabaseStack.SQLITE_IMAGE, load, client, HEAL_MIB);
     stack().deploy(compose);
     Await.until(
@@ -103,11 +103,10 @@ record BlockVolumeBench(RealLab lab, RealNode client) {
       String title, Map<String, String> directories, int rounds, ToDoubleFunction<String> measure) {
     Map<String, List<Double>> results = new LinkedHashMap<>();
     for (int round = 0; round < rounds; round++) {
-      directories.forEach(
-          (name, directory) ->
-              results
-                  .computeIfAbsent(name, _ -> new ArrayList<>())
-                  .add(measure.applyAsDouble(directory)));
+      directories.forEach((name, directory) ->
+          results
+              .computeIfAbsent(name, _ -> new ArrayList<>())
+              .add(measure.applyAsDouble(directory)));
     }
     return ResultTables.table(
         "Milliseconds for " + title,

@@ -86,10 +86,8 @@ public final class BootstrapBench implements Callable<Integer> {
 
   static void print(Map<String, List<BootstrapRun>> runs, PrintStream out) {
     List<Timings> all = new ArrayList<>();
-    runs.forEach(
-        (name, methodRuns) ->
-            all.add(
-                new Timings(name, methodRuns.stream().map(BootstrapRun::milliseconds).toList())));
+    runs.forEach((name, methodRuns) ->
+        all.add(new Timings(name, methodRuns.stream().map(BootstrapRun::milliseconds).toList())));
     out.println(
         ResultTables.table("Total milliseconds", all)
             + "Budget for bootstrap: 2.5 times the reference.\n");

@@ -266,14 +266,13 @@ final class DriftedCluster {
   private SortedMap<VolumeName, GlusterVolume> volumes() {
     List<Brick> bricks =
         brickLocations().stream()
-            .map(
-                location ->
-                    new Brick(
-                        peer(location.node()),
-                        location.path(),
-                        location.node().equals(names.get(1))
-                            ? Brick.State.OFFLINE
-                            : Brick.State.ONLINE))
+            .map(location ->
+                new Brick(
+                    peer(location.node()),
+                    location.path(),
+                    location.node().equals(names.get(1))
+                        ? Brick.State.OFFLINE
+                        : Brick.State.ONLINE))
             .toList();
     TreeMap<VolumeName, GlusterVolume> volumes = new TreeMap<>();
     volumes.put(

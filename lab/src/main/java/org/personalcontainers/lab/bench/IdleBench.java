@@ -88,13 +88,13 @@ public final class IdleBench implements Callable<Integer> {
       new LabStack(lab, "database")
           .deploy(
               """
-    services:
-      db:
-        image: %s
-        volumes: [data:/var/lib/postgresql/data]
-    volumes:
-      data: {x-size: 256M}
-    """
+              services:
+                db:
+                  image: %s
+                  volumes: [data:/var/lib/postgresql/data]
+              volumes:
+                data: {x-size: 256M}
+              """
                   .formatted(DatabaseStack.POSTGRES_IMAGE));
       Await.until(
           SETTLE_TIME,

@@ -38,12 +38,10 @@ final class ResultTables {
   /** Lists the steps in start order, with each step's start time and its total duration per run. */
   static String steps(String title, List<BootstrapRun> runs) {
     SortedMap<String, List<StepTotal>> byName = new TreeMap<>();
-    runs.forEach(
-        run ->
-            StepTotal.of(run)
-                .forEach(
-                    (name, total) ->
-                        byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(total)));
+    runs.forEach(run ->
+        StepTotal.of(run)
+            .forEach(
+                (name, total) -> byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(total)));
     StringBuilder text = new StringBuilder(row(title, "start", "median", "min", "max"));
     byName.entrySet().stream()
         .sorted(Comparator.comparingDouble(step -> startTimes(step.getValue()).median()))
@@ -56,12 +54,11 @@ final class ResultTables {
     static SortedMap<String, StepTotal> of(BootstrapRun run) {
       SortedMap<String, StepTotal> all = new TreeMap<>();
       run.steps()
-          .forEach(
-              span ->
-                  all.merge(
-                      span.name(),
-                      new StepTotal(span.start(), span.milliseconds(), 1),
-                      StepTotal::plus));
+          .forEach(span ->
+              all.merge(
+                  span.name(),
+                  new StepTotal(span.start(), span.milliseconds(), 1),
+                  StepTotal::plus));
       return all;
     }
 

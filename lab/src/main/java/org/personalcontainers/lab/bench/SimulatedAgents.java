@@ -276,17 +276,16 @@ final class SimulatedAgents implements AutoCloseable {
         Optional.empty(),
         IntStream.range(
                 (node - 1) * ScaleBench.SERVICES_PER_NODE, node * ScaleBench.SERVICES_PER_NODE)
-            .mapToObj(
-                i ->
-                    new UsageCounters.Container(
-                        "%012x".formatted(i),
-                        new SwarmServiceName(
-                            "stack"
-                                + i / ScaleBench.SERVICES_PER_STACK
-                                + "_service"
-                                + i % ScaleBench.SERVICES_PER_STACK),
-                        millis,
-                        GIB / 16))
+            .mapToObj(i ->
+                new UsageCounters.Container(
+                    "%012x".formatted(i),
+                    new SwarmServiceName(
+                        "stack"
+                            + i / ScaleBench.SERVICES_PER_STACK
+                            + "_service"
+                            + i % ScaleBench.SERVICES_PER_STACK),
+                    millis,
+                    GIB / 16))
             .toList());
   }
 
@@ -335,10 +334,9 @@ final class SimulatedAgents implements AutoCloseable {
           agents.stream()
               .filter(it -> !it.equals(this))
               .limit(10)
-              .map(
-                  it ->
-                      new NetworkHealth.Peer(
-                          it.machine.name(), NetworkHealth.Reachability.REACHABLE, List.of(), true))
+              .map(it ->
+                  new NetworkHealth.Peer(
+                      it.machine.name(), NetworkHealth.Reachability.REACHABLE, List.of(), true))
               .toList();
       MachineHealth host =
           new MachineHealth(

@@ -105,10 +105,8 @@ public final class StorageBench implements Callable<Integer> {
     directories.put(BLOCK, blocks.createVolume());
     try {
       variants(client)
-          .forEach(
-              (title, options) ->
-                  directories.put(
-                      title, createVolume(nodes, "bench" + directories.size(), options)));
+          .forEach((title, options) ->
+              directories.put(title, createVolume(nodes, "bench" + directories.size(), options)));
       print(run(client, directories));
       directories.keySet().retainAll(List.of(LOCAL, BLOCK, SHARED));
       log(blocks.measureDatabases(directories, rounds));
@@ -196,11 +194,10 @@ public final class StorageBench implements Callable<Integer> {
     Map<String, List<List<Double>>> results = new LinkedHashMap<>();
     for (int round = 1; round <= rounds; round++) {
       log("Round " + round + " of " + rounds);
-      directories.forEach(
-          (title, directory) ->
-              results
-                  .computeIfAbsent(title, _ -> new ArrayList<>())
-                  .add(WORKLOADS.stream().map(each -> seconds(node, directory, each)).toList()));
+      directories.forEach((title, directory) ->
+          results
+              .computeIfAbsent(title, _ -> new ArrayList<>())
+              .add(WORKLOADS.stream().map(each -> seconds(node, directory, each)).toList()));
     }
     return results;
   }
@@ -220,17 +217,15 @@ public final class StorageBench implements Callable<Integer> {
         WORKLOADS.stream()
             .map(each -> "%10s".formatted(each.name()))
             .collect(Collectors.joining()));
-    results.forEach(
-        (title, runs) -> {
-          StringBuilder row = new StringBuilder();
-          for (int i = 0; i < WORKLOADS.size(); i++) {
-            int column = i;
-            Timings timings =
-                new Timings(title, runs.stream().map(run -> run.get(column)).toList());
-            row.append(String.format(Locale.ROOT, "%10.2f", timings.median()));
-          }
-          log(row + "  " + title);
-        });
+    results.forEach((title, runs) -> {
+      StringBuilder row = new StringBuilder();
+      for (int i = 0; i < WORKLOADS.size(); i++) {
+        int column = i;
+        Timings timings = new Timings(title, runs.stream().map(run -> run.get(column)).toList());
+        row.append(String.format(Locale.ROOT, "%10.2f", timings.median()));
+      }
+      log(row + "  " + title);
+    });
     log("Target for small files: twice as fast as Gluster's defaults.");
     log(
         String.format(

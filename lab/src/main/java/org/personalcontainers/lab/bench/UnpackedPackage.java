@@ -72,9 +72,8 @@ record UnpackedPackage(Path root) implements AutoCloseable {
       return files
           .filter(file -> file.toString().endsWith(".deb"))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new LabException("no package in " + target + "; to build it, run: mvn package"));
+          .orElseThrow(() ->
+              new LabException("no package in " + target + "; to build it, run: mvn package"));
     } catch (IOException e) {
       throw new LabException("cannot list " + target + ": " + e.getMessage(), e);
     }

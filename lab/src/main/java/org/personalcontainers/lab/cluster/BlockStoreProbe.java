@@ -72,9 +72,8 @@ find "${1%/*}/.shard" -name "$id.*" 2> /dev/null | sort -V
   /** Returns the running nodes that have the volume mounted. A fenced node can be among them. */
   public List<RealNode> mountedOn(BlockVolumeName volume) {
     return LabStack.runningNodes(lab).stream()
-        .filter(
-            node ->
-                node.output("cat", "/proc/1/mountinfo").contains(" " + volume.mountPoint() + " "))
+        .filter(node ->
+            node.output("cat", "/proc/1/mountinfo").contains(" " + volume.mountPoint() + " "))
         .toList();
   }
 

@@ -79,17 +79,16 @@ public final class CommitLog implements AutoCloseable {
             .map(line -> line.split("\\|", -1))
             .collect(Collectors.toMap(fields -> fields[0], fields -> fields));
     return acknowledged.stream()
-        .<String>mapMulti(
-            (writer, losses) -> {
-              String[] fields = rows.getOrDefault(writer.id(), new String[] {"", "0", "0"});
-              long count = Long.parseLong(fields[1]);
-              long highest = Long.parseLong(fields[2]);
-              if (count != highest || highest < writer.commits()) {
-                losses.accept(
-                    "the writer on %s had %d commits acknowledged, but %d rows up to number %d are stored"
-                        .formatted(writer.address(), writer.commits(), count, highest));
-              }
-            })
+        .<String>mapMulti((writer, losses) -> {
+          String[] fields = rows.getOrDefault(writer.id(), new String[] {"", "0", "0"});
+          long count = Long.parseLong(fields[1]);
+          long highest = Long.parseLong(fields[2]);
+          if (count != highest || highest < writer.commits()) {
+            losses.accept(
+                "the writer on %s had %d commits acknowledged, but %d rows up to number %d are stored"
+                    .formatted(writer.address(), writer.commits(), count, highest));
+          }
+        })
         .toList();
   }
 

@@ -111,17 +111,14 @@ final class ConvergenceCheck {
 
   private void check(RealNode first, NodeSpec node) {
     node.labels()
-        .forEach(
-            (label, value) -> {
-              String actual =
-                  first
-                      .run("sh", "-c", READ_LABEL, "sh", node.name().value(), label.value())
-                      .text();
-              if (!actual.equals(value)) {
-                problems.add(
-                    node.name() + " has label " + label + "=" + actual + ", expected " + value);
-              }
-            });
+        .forEach((label, value) -> {
+          String actual =
+              first.run("sh", "-c", READ_LABEL, "sh", node.name().value(), label.value()).text();
+          if (!actual.equals(value)) {
+            problems.add(
+                node.name() + " has label " + label + "=" + actual + ", expected " + value);
+          }
+        });
   }
 
   /** Managers share their events, so one node is enough. */

@@ -151,28 +151,28 @@ public final class DatabaseStack implements AutoCloseable {
   private String composeFile() {
     int port = log.port();
     return """
-      services:
-        postgres:
-          image: %s
-          stop_signal: SIGINT
-          volumes: [postgres:/var/lib/postgresql/data]
-          entrypoint:
-            - sh
-            - -c
-            - |
-      %s
-        sqlite:
-          image: %s
-          volumes: [sqlite:/data]
-          entrypoint:
-            - sh
-            - -c
-            - |
-      %s
-      volumes:
-        postgres: {x-size: %5$dM, x-initial-size: %5$dM}
-        sqlite: {x-size: 256M}
-      """
+    services:
+      postgres:
+        image: %s
+        stop_signal: SIGINT
+        volumes: [postgres:/var/lib/postgresql/data]
+        entrypoint:
+          - sh
+          - -c
+          - |
+    %s
+      sqlite:
+        image: %s
+        volumes: [sqlite:/data]
+        entrypoint:
+          - sh
+          - -c
+          - |
+    %s
+    volumes:
+      postgres: {x-size: %5$dM, x-initial-size: %5$dM}
+      sqlite: {x-size: 256M}
+    """
         .formatted(
             POSTGRES_IMAGE,
             script(Database.POSTGRES, host, port),
@@ -188,10 +188,9 @@ public final class DatabaseStack implements AutoCloseable {
       String writers =
           Stream.iterate("", _ -> PARALLEL)
               .limit(load.writers)
-              .map(
-                  suffix ->
-                      "write %s%s %s %d %s &\n"
-                          .formatted(database, suffix, host, port, database.client))
+              .map(suffix ->
+                  "write %s%s %s %d %s &\n"
+                      .formatted(database, suffix, host, port, database.client))
               .collect(Collectors.joining());
       return ("pause=" + load.pause + "\n" + functions + writers + database.server)
           .replace("$", "$$")

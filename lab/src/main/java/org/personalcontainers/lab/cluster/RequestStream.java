@@ -20,14 +20,14 @@ public final class RequestStream implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final String COMPOSE =
       """
-    x-external-host-names: [web.lab.test]
-    services:
-      application:
-        image: %s
-        stop_signal: SIGKILL
-        entrypoint: [sh, -c, "mkdir /www && echo hello > /www/index.html && exec busybox httpd -f -h /www"]
-        deploy: {replicas: 2}
-    """
+      x-external-host-names: [web.lab.test]
+      services:
+        application:
+          image: %s
+          stop_signal: SIGKILL
+          entrypoint: [sh, -c, "mkdir /www && echo hello > /www/index.html && exec busybox httpd -f -h /www"]
+          deploy: {replicas: 2}
+      """
           .formatted(DatabaseStack.SQLITE_IMAGE);
 
   private final RealLab lab;

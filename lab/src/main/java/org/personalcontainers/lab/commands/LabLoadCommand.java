@@ -54,9 +54,8 @@ public final class LabLoadCommand implements Callable<Integer> {
     ImageStore store = ImageStore.of(LabHome.fromEnvironment(), System.out::println);
     SortedMap<String, Path> archives = new TreeMap<>();
     images().forEach(image -> archives.put(image, archive(store, image)));
-    archives.forEach(
-        (image, archive) ->
-            Parallel.forEach(nodes, node -> load(node, archive, untaggedName(store, image))));
+    archives.forEach((image, archive) ->
+        Parallel.forEach(nodes, node -> load(node, archive, untaggedName(store, image))));
     return 0;
   }
 

@@ -152,10 +152,8 @@ final class AdoptDrill implements Drill {
     List<ApprovalList.Approval> approvals = JsonCodec.of(ApprovalList.class).read(json).approvals();
     context.check(
         approvals.size() == 4, "expected three brick restarts and one GID change: " + approvals);
-    approvals.forEach(
-        approval ->
-            context.log(
-                node.output("pcctl", "cluster", "approve", approval.id().value(), "--yes")));
+    approvals.forEach(approval ->
+        context.log(node.output("pcctl", "cluster", "approve", approval.id().value(), "--yes")));
     context.await(TIMEOUT, "the approved changes", () -> isSettled(node));
     context.log("approved changes done after %.0f s".formatted(DrillContext.secondsSince(start)));
   }
@@ -166,11 +164,10 @@ final class AdoptDrill implements Drill {
     return Optional.of(result.out())
         .filter(json -> !json.isBlank())
         .map(json -> JsonCodec.of(PlanResponse.class).read(json.getBytes(StandardCharsets.UTF_8)))
-        .filter(
-            plan ->
-                plan.steps().isEmpty()
-                    && plan.waiting().stream()
-                        .allMatch(wait -> wait.kind() == PlanResponse.Kind.UNMANAGED))
+        .filter(plan ->
+            plan.steps().isEmpty()
+                && plan.waiting().stream()
+                    .allMatch(wait -> wait.kind() == PlanResponse.Kind.UNMANAGED))
         .isPresent();
   }
 

@@ -66,10 +66,8 @@ record BootstrapFaultPoint(String step, Phase phase, StepOwner owner) {
   boolean isRunning(ClusterStatus status) {
     return phase == Phase.DURING
         && status.nodes().stream()
-            .flatMap(
-                node ->
-                    node.activities().stream()
-                        .map(it -> node.name() + ": " + withoutNode(it.text())))
+            .flatMap(node ->
+                node.activities().stream().map(it -> node.name() + ": " + withoutNode(it.text())))
             .anyMatch(this::matches);
   }
 

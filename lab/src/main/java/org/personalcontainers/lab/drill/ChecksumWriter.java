@@ -113,16 +113,14 @@ final class ChecksumWriter implements AutoCloseable {
   /** Like {@link #verify(RealNode)}, for a brick directory or another copy of the volume. */
   String verify(RealNode reader, String root) {
     List<String> lost = new ArrayList<>();
-    whilePaused(
-        () -> {
-          Map<String, String> found = read(reader, root);
-          checksums.forEach(
-              (file, accepted) -> {
-                if (!accepted.contains(found.get(file))) {
-                  lost.add(file + (found.containsKey(file) ? " differs" : " is unreadable"));
-                }
-              });
-        });
+    whilePaused(() -> {
+      Map<String, String> found = read(reader, root);
+      checksums.forEach((file, accepted) -> {
+        if (!accepted.contains(found.get(file))) {
+          lost.add(file + (found.containsKey(file) ? " differs" : " is unreadable"));
+        }
+      });
+    });
     String place = reader + ":" + root + "/" + directory;
     if (!lost.isEmpty()) {
       throw new LabException(
@@ -175,17 +173,16 @@ final class ChecksumWriter implements AutoCloseable {
       contents.put(file, randomContent());
     }
     List<String> written = write(contents);
-    contents.forEach(
-        (file, content) -> {
-          if (written.contains(file)) {
-            checksums.put(file, new HashSet<>());
-            acknowledged.incrementAndGet();
-          }
-          Set<String> accepted = checksums.get(file);
-          if (accepted != null) {
-            accepted.add(sha256(content));
-          }
-        });
+    contents.forEach((file, content) -> {
+      if (written.contains(file)) {
+        checksums.put(file, new HashSet<>());
+        acknowledged.incrementAndGet();
+      }
+      Set<String> accepted = checksums.get(file);
+      if (accepted != null) {
+        accepted.add(sha256(content));
+      }
+    });
   }
 
   /** Returns the files whose writes were acknowledged. */

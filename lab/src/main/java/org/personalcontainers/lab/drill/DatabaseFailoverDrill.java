@@ -71,10 +71,9 @@ record DatabaseFailoverDrill(
     try (DatabaseStack databases =
         volumeGib
             .map(gib -> deployLarge(context, gib))
-            .orElseGet(
-                () ->
-                    DatabaseStack.deploy(
-                        context.lab(), DatabaseStack.SMALL_MIB, DatabaseStack.Load.PARALLEL))) {
+            .orElseGet(() ->
+                DatabaseStack.deploy(
+                    context.lab(), DatabaseStack.SMALL_MIB, DatabaseStack.Load.PARALLEL))) {
       injectFaults(context, databases);
       verifyCopies(context, databases);
       databases.stack().remove();

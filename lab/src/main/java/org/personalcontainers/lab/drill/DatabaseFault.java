@@ -40,11 +40,10 @@ enum DatabaseFault {
     return Arrays.stream(values())
         .filter(fault -> fault.toString().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new LabException.InvalidRequestException(
-                    "unknown fault \"%s\"; available faults: %s"
-                        .formatted(name, Arrays.toString(values()))));
+        .orElseThrow(() ->
+            new LabException.InvalidRequestException(
+                "unknown fault \"%s\"; available faults: %s"
+                    .formatted(name, Arrays.toString(values()))));
   }
 
   @Override
@@ -145,10 +144,9 @@ enum DatabaseFault {
       List<RealNode> others =
           context.nodes().stream().filter(node -> !node.name().equals(holder.name())).toList();
       moveTo(pick(others, random));
-      others.forEach(
-          node ->
-              PacketFilter.dropOutgoing(
-                  node, "ip daddr " + holder.address() + " tcp dport 24009-24135"));
+      others.forEach(node ->
+          PacketFilter.dropOutgoing(
+              node, "ip daddr " + holder.address() + " tcp dport 24009-24135"));
       context.sleep(STALE_WRITES);
       databases.awaitCommit(database);
       moveTo(holder);

@@ -140,10 +140,9 @@ final class DeleteVolumeDrill implements Drill {
 
   private static List<String> deletingOnLastNode(RealNode node) {
     return status(node).runningOperations().stream()
-        .filter(
-            item ->
-                item.progress().stream()
-                    .anyMatch(progress -> progress.done() == 2 && progress.total() == 3))
+        .filter(item ->
+            item.progress().stream()
+                .anyMatch(progress -> progress.done() == 2 && progress.total() == 3))
         .map(item -> item.id().value())
         .toList();
   }

@@ -187,13 +187,12 @@ public final class DrillCommand implements Callable<Integer> {
     return allDrills()
         .filter(drill -> drill.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new LabException.InvalidRequestException(
-                    "unknown drill \""
-                        + name
-                        + "\"; available drills: "
-                        + String.join(", ", drillNames())));
+        .orElseThrow(() ->
+            new LabException.InvalidRequestException(
+                "unknown drill \""
+                    + name
+                    + "\"; available drills: "
+                    + String.join(", ", drillNames())));
   }
 
   private void runOnTemporaryLab(List<Drill> selected) {

@@ -83,13 +83,12 @@ record HandBuiltLayout(DrillContext context) {
         "all peers to be connected",
         () ->
             nodes.stream()
-                .allMatch(
-                    node ->
-                        node.output("gluster", "peer", "status")
-                                .lines()
-                                .filter(line -> line.endsWith("Peer in Cluster (Connected)"))
-                                .count()
-                            == 2));
+                .allMatch(node ->
+                    node.output("gluster", "peer", "status")
+                            .lines()
+                            .filter(line -> line.endsWith("Peer in Cluster (Connected)"))
+                            .count()
+                        == 2));
     run(pi1, CREATE_VOLUME, BRICK, pi3.address());
     nodes.parallelStream().forEach(node -> run(node, MOUNT));
     run(pi1, DEPLOY);

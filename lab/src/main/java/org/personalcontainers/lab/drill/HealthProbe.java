@@ -58,12 +58,11 @@ public record HealthProbe(CommandResult result, double seconds, Optional<HealthR
     return report.get().health()
         + " "
         + problems().stream()
-            .map(
-                finding ->
-                    finding.code()
-                        + " "
-                        + finding.subject()
-                        + (finding.confirmed() ? "" : " (unconfirmed)"))
+            .map(finding ->
+                finding.code()
+                    + " "
+                    + finding.subject()
+                    + (finding.confirmed() ? "" : " (unconfirmed)"))
             .toList();
   }
 }

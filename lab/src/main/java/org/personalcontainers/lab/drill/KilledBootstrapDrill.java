@@ -145,9 +145,8 @@ final class KilledBootstrapDrill implements Drill {
     List<CompletableFuture<NodeResourceSnapshot>> others =
         context.nodes().stream()
             .filter(RealNode::isRunning)
-            .map(
-                node ->
-                    CompletableFuture.supplyAsync(() -> NodeResourceSnapshot.of(node), BACKGROUND))
+            .map(node ->
+                CompletableFuture.supplyAsync(() -> NodeResourceSnapshot.of(node), BACKGROUND))
             .toList();
     if (injected == BootstrapFault.POWER) {
       context.boot(victim.name());

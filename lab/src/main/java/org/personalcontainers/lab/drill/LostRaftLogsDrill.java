@@ -71,11 +71,10 @@ final class LostRaftLogsDrill implements Drill {
     context.nodes().forEach(node -> node.shell("cd " + RAFT + " || exit\n" + script));
     context
         .nodes()
-        .forEach(
-            node ->
-                node.shell(
-                    "systemctl unmask --runtime %1$s && systemctl start --no-block %1$s"
-                        .formatted(MANAGER)));
+        .forEach(node ->
+            node.shell(
+                "systemctl unmask --runtime %1$s && systemctl start --no-block %1$s"
+                    .formatted(MANAGER)));
     context.nodes().forEach(node -> node.output("systemctl", "start", MANAGER));
     awaitRemedy(context, first);
 
@@ -113,14 +112,13 @@ final class LostRaftLogsDrill implements Drill {
   /** Only a manager with the newest export accepts the command. */
   private static RealNode findSource(DrillContext context) {
     return context.nodes().stream()
-        .filter(
-            node -> {
-              CommandResult diagnosis = node.run("pcctl", "cluster", "recover", "--dry-run");
-              if (!diagnosis.ok()) {
-                context.log("  " + node + ": " + diagnosis.err().strip());
-              }
-              return diagnosis.ok();
-            })
+        .filter(node -> {
+          CommandResult diagnosis = node.run("pcctl", "cluster", "recover", "--dry-run");
+          if (!diagnosis.ok()) {
+            context.log("  " + node + ": " + diagnosis.err().strip());
+          }
+          return diagnosis.ok();
+        })
         .findFirst()
         .orElseThrow(() -> new LabException("no manager offers a recovery"));
   }

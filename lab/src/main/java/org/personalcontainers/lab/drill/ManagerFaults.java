@@ -153,10 +153,9 @@ final class ManagerFaults {
               "the restarted manager to report lost quorum and the unavailable volume",
               () ->
                   HealthProbe.run(follower()).problems().stream()
-                      .anyMatch(
-                          found ->
-                              found.isSameAs(finding.get())
-                                  && found.message().contains("/opt/docker")));
+                      .anyMatch(found ->
+                          found.isSameAs(finding.get())
+                              && found.message().contains("/opt/docker")));
           context.log(
               follower().run("pcctl", "cluster", "status").text().indent(4).stripTrailing());
         }

@@ -56,8 +56,7 @@ record NodeReplacement(DrillContext context, RealNode operatorNode, NodeName nod
     pending.approvals().stream()
         .filter(approval -> approval.state() == ApprovalList.State.PENDING)
         .filter(approval -> approved.putIfAbsent(approval.id(), approval) == null)
-        .forEach(
-            approval ->
-                operatorNode.output("pcctl", "cluster", "approve", approval.id().value(), "--yes"));
+        .forEach(approval ->
+            operatorNode.output("pcctl", "cluster", "approve", approval.id().value(), "--yes"));
   }
 }

@@ -63,12 +63,12 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
 
   private static final String DIAGNOSTICS =
       """
-    for command in 'cluster status' 'operation ls' 'volume ls' 'stack ls' events; do
-      timeout 9 pcctl $command 2>&1 | tail -n 40
-    done
-    timeout 9 docker ps
-    journalctl -q -n 80 -u personal-containers-agent -u personal-containers-manager
-    """;
+      for command in 'cluster status' 'operation ls' 'volume ls' 'stack ls' events; do
+        timeout 9 pcctl $command 2>&1 | tail -n 40
+      done
+      timeout 9 docker ps
+      journalctl -q -n 80 -u personal-containers-agent -u personal-containers-manager
+      """;
 
   @Override
   public String name() {
@@ -84,14 +84,13 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
   public void run(DrillContext plain) {
     long start = System.nanoTime();
     DrillContext context =
-        plain.withLog(
-            line ->
-                plain.log(
-                    "%tT %5.0f s  %s"
-                        .formatted(
-                            Instant.now().atZone(ZoneOffset.UTC),
-                            DrillContext.secondsSince(start),
-                            line)));
+        plain.withLog(line ->
+            plain.log(
+                "%tT %5.0f s  %s"
+                    .formatted(
+                        Instant.now().atZone(ZoneOffset.UTC),
+                        DrillContext.secondsSince(start),
+                        line)));
     Duration length = duration.orElse(Duration.ofMinutes(context.fullOrShort(120, 12)));
     context.log("seed " + context.seed() + ", " + length.toMinutes() + " minutes");
     SoakReport report = new SoakReport();
@@ -232,11 +231,10 @@ record SoakDrill(Optional<Duration> duration, List<String> selected) implements 
       return all.stream()
           .filter(action -> action.name().equals(name))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new LabException.InvalidRequestException(
-                      "unknown fault \"%s\"; available faults: %s"
-                          .formatted(name, all.stream().map(Action::name).toList())));
+          .orElseThrow(() ->
+              new LabException.InvalidRequestException(
+                  "unknown fault \"%s\"; available faults: %s"
+                      .formatted(name, all.stream().map(Action::name).toList())));
     }
 
     private List<Action> maintenance() {

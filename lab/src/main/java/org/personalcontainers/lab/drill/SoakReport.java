@@ -135,34 +135,31 @@ final class SoakReport {
     if (healthy.isEmpty()) {
       failures.add("no HEALTHY status was recorded");
     }
-    outages.forEach(
-        (probe, list) -> {
-          joined(list)
-              .forEach(
-                  period -> checkBudget(probe, period, allowance(period)).ifPresent(failures::add));
-          for (Outage outage : list) {
-            Period period = outage.period();
+    outages.forEach((probe, list) -> {
+      joined(list)
+          .forEach(
+              period -> checkBudget(probe, period, allowance(period)).ifPresent(failures::add));
+      for (Outage outage : list) {
+        Period period = outage.period();
 
-            var status = healthy.ceilingEntry(period.start() + LASTING_SECONDS);
-            if (status != null && status.getKey() <= outage.lastFailure()) {
-              failures.add(
-                  "%s reported HEALTHY at %.0f s, but %s was down from %.0f s to %.0f s"
-                      .formatted(
-                          status.getValue(), status.getKey(), probe, period.start(), period.end()));
-            }
+        var status = healthy.ceilingEntry(period.start() + LASTING_SECONDS);
+        if (status != null && status.getKey() <= outage.lastFailure()) {
+          failures.add(
+              "%s reported HEALTHY at %.0f s, but %s was down from %.0f s to %.0f s"
+                  .formatted(
+                      status.getValue(), status.getKey(), probe, period.start(), period.end()));
+        }
+      }
+    });
+    resources.forEach((resource, nodes) ->
+        nodes.forEach((node, values) -> {
+          long highest = Collections.max(values);
+          if (highest > resource.limit) {
+            failures.add(
+                "%s on %s reached %d; the limit is %d"
+                    .formatted(resource, node, highest, resource.limit));
           }
-        });
-    resources.forEach(
-        (resource, nodes) ->
-            nodes.forEach(
-                (node, values) -> {
-                  long highest = Collections.max(values);
-                  if (highest > resource.limit) {
-                    failures.add(
-                        "%s on %s reached %d; the limit is %d"
-                            .formatted(resource, node, highest, resource.limit));
-                  }
-                }));
+        }));
     return failures;
   }
 
@@ -194,11 +191,10 @@ final class SoakReport {
   /** Returns the outages that are within their budget only without a pause of Docker. */
   synchronized List<String> delayedByDocker() {
     List<String> delayed = new ArrayList<>();
-    outages.forEach(
-        (probe, list) ->
-            joined(list).stream()
-                .filter(period -> checkBudget(probe, period, allowance(period)).isEmpty())
-                .forEach(period -> checkBudget(probe, period, 0).ifPresent(delayed::add)));
+    outages.forEach((probe, list) ->
+        joined(list).stream()
+            .filter(period -> checkBudget(probe, period, allowance(period)).isEmpty())
+            .forEach(period -> checkBudget(probe, period, 0).ifPresent(delayed::add)));
     return delayed;
   }
 
@@ -207,9 +203,8 @@ final class SoakReport {
     double seconds = outage.end() - outage.start();
     Optional<String> action =
         actions.entrySet().stream()
-            .filter(
-                it ->
-                    it.getValue().stream().anyMatch(period -> period.overlap(outage) > seconds / 2))
+            .filter(it ->
+                it.getValue().stream().anyMatch(period -> period.overlap(outage) > seconds / 2))
             .map(Map.Entry::getKey)
             .findFirst();
     long budget = action.map(budgets::get).orElse(STALL).toSeconds();
@@ -245,35 +240,31 @@ final class SoakReport {
     for (Probe probe : Probe.values()) {
       text.append("%17s".formatted(probe));
     }
-    actions.forEach(
-        (name, periods) -> {
-          text.append("\n%-26s%5d%8.0f".formatted(name, periods.size(), seconds(periods)));
-          for (Probe probe : Probe.values()) {
-            Availability result = availability(name, probe);
-            text.append(
-                String.format(
-                    Locale.ROOT, "%9.1f %%%4.0f s", result.percent(), result.longestOutage()));
-          }
-        });
+    actions.forEach((name, periods) -> {
+      text.append("\n%-26s%5d%8.0f".formatted(name, periods.size(), seconds(periods)));
+      for (Probe probe : Probe.values()) {
+        Availability result = availability(name, probe);
+        text.append(
+            String.format(
+                Locale.ROOT, "%9.1f %%%4.0f s", result.percent(), result.longestOutage()));
+      }
+    });
     String row = "%-26s%-6s%8s%8s%8s%8s\n";
     text.append("\n\n").append(row.formatted("RESOURCE", "NODE", "FIRST", "LAST", "MAX", "LIMIT"));
-    resources.forEach(
-        (resource, nodes) ->
-            nodes.forEach(
-                (node, values) ->
-                    text.append(
-                        row.formatted(
-                            resource,
-                            node,
-                            values.getFirst(),
-                            values.getLast(),
-                            Collections.max(values),
-                            resource.limit))));
+    resources.forEach((resource, nodes) ->
+        nodes.forEach((node, values) ->
+            text.append(
+                row.formatted(
+                    resource,
+                    node,
+                    values.getFirst(),
+                    values.getLast(),
+                    Collections.max(values),
+                    resource.limit))));
     text.append("\nPauses of Docker's network sync: ").append(dockerPauses.size());
     delayedByDocker()
-        .forEach(
-            outage ->
-                text.append("\nAllowed because Docker's network sync paused: ").append(outage));
+        .forEach(outage ->
+            text.append("\nAllowed because Docker's network sync paused: ").append(outage));
     failures().forEach(failure -> text.append("\nFAILED: ").append(failure));
     return text.toString();
   }

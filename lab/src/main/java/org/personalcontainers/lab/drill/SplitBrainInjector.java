@@ -59,10 +59,9 @@ public final class SplitBrainInjector {
   /** The files enter the heal index last, so that Gluster does not heal them half-way. */
   public static void inject(List<RealNode> brickNodes, String script) {
     brickNodes.forEach(node -> node.shell(FUNCTIONS + script));
-    brickNodes.forEach(
-        node ->
-            node.shell(
-                FUNCTIONS
-                    + "cd .glusterfs/indices/xattrop; touch $(cat /run/drill-diverged); rm /run/drill-diverged"));
+    brickNodes.forEach(node ->
+        node.shell(
+            FUNCTIONS
+                + "cd .glusterfs/indices/xattrop; touch $(cat /run/drill-diverged); rm /run/drill-diverged"));
   }
 }

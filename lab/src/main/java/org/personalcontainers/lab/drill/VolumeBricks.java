@@ -22,14 +22,12 @@ record VolumeBricks(DrillContext context, RealNode via) {
    * those files for a heal.
    */
   void verify(ChecksumWriter writer) {
-    writer.whilePaused(
-        () -> {
-          int pending = pendingFiles();
-          context.check(pending <= MAX_PENDING_FILES, pending + " files have not been copied yet");
-          context.await(
-              Duration.ofMinutes(1), pending + " files to heal", () -> pendingFiles() == 0);
-          compare(writer);
-        });
+    writer.whilePaused(() -> {
+      int pending = pendingFiles();
+      context.check(pending <= MAX_PENDING_FILES, pending + " files have not been copied yet");
+      context.await(Duration.ofMinutes(1), pending + " files to heal", () -> pendingFiles() == 0);
+      compare(writer);
+    });
   }
 
   private int pendingFiles() {

@@ -46,10 +46,9 @@ final class WipedNodeDrill implements Drill {
     context.log("the wiped node " + NODE + " was rejected and listed as pending");
     context.check(
         replacement.replace().stream()
-            .anyMatch(
-                approval ->
-                    approval.subject().kind() == PlanSubject.Kind.VOLUME
-                        && approval.impact() == Impact.DESTRUCTIVE),
+            .anyMatch(approval ->
+                approval.subject().kind() == PlanSubject.Kind.VOLUME
+                    && approval.impact() == Impact.DESTRUCTIVE),
         "the old brick was replaced without an approval");
     String content = node.output("cat", "/opt/docker/services/wiped").strip();
     context.check(content.equals("kept"), "data written before the wipe was lost: " + content);

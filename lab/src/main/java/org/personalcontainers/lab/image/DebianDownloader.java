@@ -48,11 +48,10 @@ record DebianDownloader(Path home, CpuArchitecture architecture, List<String> su
     RootFileSystem tree = RootFileSystem.create(scratch.resolve("debian"));
     HostFiles.list(archives).stream()
         .filter(file -> file.toString().endsWith(".deb"))
-        .forEach(
-            file ->
-                HostCommand.of("dpkg-deb", "-x", file.toString(), tree.root().toString())
-                    .withTimeout(DOWNLOAD_TIMEOUT)
-                    .runChecked());
+        .forEach(file ->
+            HostCommand.of("dpkg-deb", "-x", file.toString(), tree.root().toString())
+                .withTimeout(DOWNLOAD_TIMEOUT)
+                .runChecked());
     return new DebianFiles(tree);
   }
 

@@ -35,11 +35,10 @@ record GoToolchain(Path program) {
         .filter(Files::isExecutable)
         .findFirst()
         .map(GoToolchain::new)
-        .orElseThrow(
-            () ->
-                new LabException(
-                    "this image is built from source, but Go was not found: install golang-go or a"
-                        + " newer Go and add it to the PATH"));
+        .orElseThrow(() ->
+            new LabException(
+                "this image is built from source, but Go was not found: install golang-go or a"
+                    + " newer Go and add it to the PATH"));
   }
 
   void install(ImagePart.GoModule module, Path scratch, RootFileSystem tree) {

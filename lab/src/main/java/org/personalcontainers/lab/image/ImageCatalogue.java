@@ -36,11 +36,10 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
   /** Finds a recipe by name. The tag is optional, because each image has one version. */
   ImageRecipe recipe(String name) {
     findUnavailable(repository(name))
-        .ifPresent(
-            image -> {
-              throw new LabException.InvalidRequestException(
-                  "cannot build image " + name + ": " + image.reason());
-            });
+        .ifPresent(image -> {
+          throw new LabException.InvalidRequestException(
+              "cannot build image " + name + ": " + image.reason());
+        });
     ImageRecipe recipe = ofRepository(name);
     if (name.contains(":") && !recipe.name().toString().equals(name)) {
       throw new LabException.InvalidRequestException(
@@ -53,10 +52,9 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
     return recipes.stream()
         .filter(recipe -> recipe.name().repository().equals(repository(name)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new LabException.InvalidRequestException(
-                    "no recipe for image \"" + name + "\"; available images: " + names()));
+        .orElseThrow(() ->
+            new LabException.InvalidRequestException(
+                "no recipe for image \"" + name + "\"; available images: " + names()));
   }
 
   private Optional<UnavailableImage> findUnavailable(String repository) {

@@ -30,10 +30,8 @@ record ImageRecipe(ImageName name, List<ImagePart> parts, ContainerDefaults star
 
   String describeSources() {
     return parts.stream()
-        .filter(
-            part ->
-                !(part instanceof ImagePart.TextFile
-                    || part instanceof ImagePart.WritableDirectory))
+        .filter(part ->
+            !(part instanceof ImagePart.TextFile || part instanceof ImagePart.WritableDirectory))
         .map(ImagePart::describe)
         .collect(Collectors.joining(", "));
   }

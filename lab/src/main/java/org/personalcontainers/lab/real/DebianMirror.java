@@ -17,11 +17,10 @@ public final class DebianMirror {
   public static String ofHost() {
     return findMirror(List.of("Origin: Debian"))
         .or(() -> findMirror(List.of()))
-        .orElseThrow(
-            () ->
-                new LabException(
-                    "no Debian mirror is configured on this machine; add one to the apt sources,"
-                        + " then run: apt-get update"));
+        .orElseThrow(() ->
+            new LabException(
+                "no Debian mirror is configured on this machine; add one to the apt sources,"
+                    + " then run: apt-get update"));
   }
 
   private static Optional<String> findMirror(List<String> extraFilters) {

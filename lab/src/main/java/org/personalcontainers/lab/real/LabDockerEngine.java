@@ -65,14 +65,13 @@ final class LabDockerEngine {
   /** Finds the daemons of this lab home by the paths in their arguments. */
   private Stream<ProcessHandle> daemons(String executable) {
     return ProcessHandle.allProcesses()
-        .filter(
-            process -> {
-              String commandLine =
-                  HostFiles.readOrEmpty(Path.of("/proc/" + process.pid() + "/cmdline"));
-              String[] arguments = commandLine.split("\0");
-              return Path.of(arguments[0]).endsWith(executable)
-                  && commandLine.contains(home.engine() + "/");
-            });
+        .filter(process -> {
+          String commandLine =
+              HostFiles.readOrEmpty(Path.of("/proc/" + process.pid() + "/cmdline"));
+          String[] arguments = commandLine.split("\0");
+          return Path.of(arguments[0]).endsWith(executable)
+              && commandLine.contains(home.engine() + "/");
+        });
   }
 
   boolean isResponding() {

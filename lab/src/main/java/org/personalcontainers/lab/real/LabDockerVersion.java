@@ -13,10 +13,9 @@ public enum LabDockerVersion {
     return Arrays.stream(values())
         .filter(version -> version.toString().equals(number))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new LabException.InvalidRequestException(
-                    "the lab does not have Docker " + number + "; choose 26 or 28"));
+        .orElseThrow(() ->
+            new LabException.InvalidRequestException(
+                "the lab does not have Docker " + number + "; choose 26 or 28"));
   }
 
   @Override

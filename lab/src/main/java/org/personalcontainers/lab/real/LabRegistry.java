@@ -48,14 +48,13 @@ record LabRegistry(LabHome home, LabDockerEngine engine, DiskPool pool, Progress
 
   private void removeNodes(LabDirectory lab) {
     lab.subnet()
-        .ifPresent(
-            subnet -> {
-              List<RealNode> running = running(lab, subnet);
-              // The disks are about to be deleted, so skip flushing them.
-              Ext4Shutdown.shutDownAll(
-                  running.stream().flatMap(node -> node.mountedDisks().stream()).toList());
-              Parallel.forEach(running, RealNode::destroy);
-            });
+        .ifPresent(subnet -> {
+          List<RealNode> running = running(lab, subnet);
+          // The disks are about to be deleted, so skip flushing them.
+          Ext4Shutdown.shutDownAll(
+              running.stream().flatMap(node -> node.mountedDisks().stream()).toList());
+          Parallel.forEach(running, RealNode::destroy);
+        });
     List<String> containers =
         engine
             .docker("ps", "-aq", "--filter", "label=" + RealNode.LAB_LABEL + "=" + lab.name())

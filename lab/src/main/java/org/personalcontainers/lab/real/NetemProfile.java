@@ -51,10 +51,9 @@ public record NetemProfile(Optional<String> rate, Optional<String> delay, Option
       String name, Optional<String> value, Pattern pattern, String example) {
     value
         .filter(text -> !pattern.matcher(text).matches())
-        .ifPresent(
-            text -> {
-              throw new LabException.InvalidRequestException(
-                  "invalid " + name + " \"" + text + "\": expected a value such as " + example);
-            });
+        .ifPresent(text -> {
+          throw new LabException.InvalidRequestException(
+              "invalid " + name + " \"" + text + "\": expected a value such as " + example);
+        });
   }
 }

@@ -221,10 +221,9 @@ final class NodeImage {
     HostCommand.of("chmod", "755", root.resolve("lab-init").toString()).runChecked();
     HostCommand.of("cp", busybox().toString(), root.resolve("bin/busybox").toString()).runChecked();
     List.of("sh", "mount", "umount", "hostname", "pivot_root")
-        .forEach(
-            name ->
-                HostCommand.of("ln", "-s", "busybox", root.resolve("bin/" + name).toString())
-                    .runChecked());
+        .forEach(name ->
+            HostCommand.of("ln", "-s", "busybox", root.resolve("bin/" + name).toString())
+                .runChecked());
     Path tar = home.build().resolve("starter.tar");
     HostCommand.of("tar", "-cf", tar.toString(), "-C", root.toString(), ".").runChecked();
     engine.docker("import", tar.toString(), bootImage()).runChecked();

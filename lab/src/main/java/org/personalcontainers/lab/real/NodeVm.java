@@ -36,9 +36,8 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
   public Optional<Long> pid() {
     Path file = file("qemu.pid");
     return HostFiles.read(file)
-        .filter(
-            pid ->
-                HostFiles.readOrEmpty(Path.of("/proc", pid, "cmdline")).contains(file.toString()))
+        .filter(pid ->
+            HostFiles.readOrEmpty(Path.of("/proc", pid, "cmdline")).contains(file.toString()))
         .map(Long::parseLong);
   }
 
@@ -73,15 +72,15 @@ record NodeVm(LabHome home, NodeSlot slot, VmSettings settings, LabSubnet subnet
    */
   private String options() {
     return """
-        %s -smp 2 -m %s -nodefaults -display none -daemonize -pidfile %s
-        -serial file:%s -kernel %s
-        -drive file=%s,format=raw,if=none,id=system -device nvme,drive=system,serial=system
-        -drive file=%s,format=raw,if=none,id=brick -device virtio-blk-pci,drive=brick,serial=brick
-        -netdev tap,id=lan,ifname=%s,script=no,downscript=no
-        -device virtio-net-pci,netdev=lan,romfile=,mac=%s
-        -netdev user,id=control,restrict=on,hostfwd=tcp:%s:%d-10.0.2.15:22
-        -device virtio-net-pci,netdev=control,romfile= -device virtio-rng-pci
-        """
+    %s -smp 2 -m %s -nodefaults -display none -daemonize -pidfile %s
+    -serial file:%s -kernel %s
+    -drive file=%s,format=raw,if=none,id=system -device nvme,drive=system,serial=system
+    -drive file=%s,format=raw,if=none,id=brick -device virtio-blk-pci,drive=brick,serial=brick
+    -netdev tap,id=lan,ifname=%s,script=no,downscript=no
+    -device virtio-net-pci,netdev=lan,romfile=,mac=%s
+    -netdev user,id=control,restrict=on,hostfwd=tcp:%s:%d-10.0.2.15:22
+    -device virtio-net-pci,netdev=control,romfile= -device virtio-rng-pci
+    """
         .formatted(
             cpuOptions(),
             settings.memory(),

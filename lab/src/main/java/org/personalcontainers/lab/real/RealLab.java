@@ -142,10 +142,9 @@ public final class RealLab implements AutoCloseable {
     return all.stream()
         .filter(node -> node.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new LabException.InvalidRequestException(
-                    "lab " + name() + " has no node " + name + "; its nodes are: " + names(all)));
+        .orElseThrow(() ->
+            new LabException.InvalidRequestException(
+                "lab " + name() + " has no node " + name + "; its nodes are: " + names(all)));
   }
 
   /** Returns the status table. */
@@ -344,10 +343,9 @@ public final class RealLab implements AutoCloseable {
     HostPrerequisites.requireRoot();
     return directory
         .subnet()
-        .orElseThrow(
-            () ->
-                new LabException.InvalidRequestException(
-                    "lab " + name() + " does not exist; to create it, run: ./pcctl lab up --bare"));
+        .orElseThrow(() ->
+            new LabException.InvalidRequestException(
+                "lab " + name() + " does not exist; to create it, run: ./pcctl lab up --bare"));
   }
 
   private static String names(List<RealNode> nodes) {

@@ -218,9 +218,8 @@ public final class RealNode {
   private long pid() {
     return machine
         .pid()
-        .orElseThrow(
-            () ->
-                new LabException(name() + " is off; to start it, run: ./pcctl lab boot " + name()));
+        .orElseThrow(() ->
+            new LabException(name() + " is off; to start it, run: ./pcctl lab boot " + name()));
   }
 
   @Override

@@ -35,11 +35,10 @@ final class AttackerAddresses {
 
   private static String bridge(String network) throws IOException {
     return NetworkInterface.networkInterfaces()
-        .filter(
-            each ->
-                each.getInterfaceAddresses().stream()
-                    .map(InterfaceAddress::getAddress)
-                    .anyMatch(address -> address.getHostAddress().startsWith(network)))
+        .filter(each ->
+            each.getInterfaceAddresses().stream()
+                .map(InterfaceAddress::getAddress)
+                .anyMatch(address -> address.getHostAddress().startsWith(network)))
         .findFirst()
         .orElseThrow()
         .getName();

@@ -99,17 +99,15 @@ public final class LabTestCommand implements Callable<Integer> {
     return all.stream()
         .filter(shard -> shard.name().equals(name))
         .findFirst()
-        .or(
-            () ->
-                all.stream()
-                    .flatMap(shard -> shard.entries().stream())
-                    .filter(entry -> entry.name().equals(name))
-                    .findFirst()
-                    .map(entry -> new Shard(name, List.of(entry))))
-        .orElseThrow(
-            () ->
-                new LabException.InvalidRequestException(
-                    "unknown shard, test class or drill \"" + name + "\"; see lab/shards.yml"));
+        .or(() ->
+            all.stream()
+                .flatMap(shard -> shard.entries().stream())
+                .filter(entry -> entry.name().equals(name))
+                .findFirst()
+                .map(entry -> new Shard(name, List.of(entry))))
+        .orElseThrow(() ->
+            new LabException.InvalidRequestException(
+                "unknown shard, test class or drill \"" + name + "\"; see lab/shards.yml"));
   }
 
   private boolean run(List<Shard> shards, ShardResults results) throws InterruptedException {

@@ -27,11 +27,10 @@ record BlockOracle(StoreContent content, SortedMap<NodeName, NodeStatus> machine
 
   private Stream<BlockVolumeName> claimed() {
     return content.state().stacks().values().stream()
-        .flatMap(
-            stack ->
-                stack instanceof DesiredStack.Running running
-                    ? running.blockVolumeGroups().stream()
-                    : Stream.empty())
+        .flatMap(stack ->
+            stack instanceof DesiredStack.Running running
+                ? running.blockVolumeGroups().stream()
+                : Stream.empty())
         .flatMap(group -> group.volumes().stream());
   }
 

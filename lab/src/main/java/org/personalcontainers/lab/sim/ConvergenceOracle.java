@@ -85,12 +85,11 @@ final class ConvergenceOracle {
     spec.storage()
         .tls()
         .filter(_ -> isGluster())
-        .ifPresent(
-            enabled ->
-                expect(
-                    subject,
-                    host.storageTlsOrNone().mode() == StorageTlsStatus.Mode.of(enabled),
-                    "Gluster on " + node + " has the wrong TLS setting"));
+        .ifPresent(enabled ->
+            expect(
+                subject,
+                host.storageTlsOrNone().mode() == StorageTlsStatus.Mode.of(enabled),
+                "Gluster on " + node + " has the wrong TLS setting"));
     expect(
         subject,
         !isGluster() || host.glusterd() == HostStatus.GlusterdUnit.CONFIGURED,
@@ -169,12 +168,11 @@ final class ConvergenceOracle {
     List<Brick> bricks = observed.bricks();
     spec.storage()
         .tls()
-        .ifPresent(
-            enabled ->
-                expect(
-                    subject,
-                    enabled == "on".equals(observed.options().get("server.ssl")),
-                    prefix + "has the wrong TLS setting"));
+        .ifPresent(enabled ->
+            expect(
+                subject,
+                enabled == "on".equals(observed.options().get("server.ssl")),
+                prefix + "has the wrong TLS setting"));
     expect(
         subject,
         observed.state() == GlusterVolume.State.STARTED,
@@ -202,12 +200,11 @@ final class ConvergenceOracle {
     for (NodeName node : volume.nodes()) {
       Optional.ofNullable(machines.get(node))
           .flatMap(status -> status.pool().ifKnown())
-          .ifPresent(
-              pool ->
-                  expect(
-                      subject,
-                      bricks.stream().anyMatch(brick -> brick.host().equals(pool.self())),
-                      prefix + "has no brick on " + node));
+          .ifPresent(pool ->
+              expect(
+                  subject,
+                  bricks.stream().anyMatch(brick -> brick.host().equals(pool.self())),
+                  prefix + "has no brick on " + node));
     }
     expect(subject, !observed.hasSelfHealOffline(), prefix + "has a stopped self-heal daemon");
     expect(

@@ -36,16 +36,13 @@ final class DeletionOracle {
             .bricks()
             .ifKnown()
             .map(roots -> roots.get(volume))
-            .filter(
-                root ->
-                    root.bricks().values().stream()
-                        .anyMatch(BrickContent.Claimed.class::isInstance))
+            .filter(root ->
+                root.bricks().values().stream().anyMatch(BrickContent.Claimed.class::isInstance))
             .isPresent()
         || status.mounts().ifKnown().stream()
             .flatMap(mounts -> mounts.values().stream())
-            .anyMatch(
-                mount ->
-                    mount.source().equals(new MountStatus.Source.Volume(volume))
-                        || mount.health() == MountStatus.Health.DEAD);
+            .anyMatch(mount ->
+                mount.source().equals(new MountStatus.Source.Volume(volume))
+                    || mount.health() == MountStatus.Health.DEAD);
   }
 }

@@ -51,11 +51,10 @@ final class DiskLossSafetyCheck {
 
   boolean isNotManager(NodeName name) {
     return context.machines().observe(name).swarm().ifKnown().stream()
-        .anyMatch(
-            membership ->
-                membership instanceof SwarmMembership.Inactive
-                    || (membership instanceof SwarmMembership.Member member
-                        && member.role() == SwarmRole.WORKER));
+        .anyMatch(membership ->
+            membership instanceof SwarmMembership.Inactive
+                || (membership instanceof SwarmMembership.Member member
+                    && member.role() == SwarmRole.WORKER));
   }
 
   private boolean othersHaveQuorum(NodeName name) {

@@ -123,10 +123,9 @@ final class FaultInjector {
       case ScenarioEvent.OldManagerImage image ->
           context
               .leader()
-              .ifPresent(
-                  leader ->
-                      scheduleRestore(
-                          FaultKind.OLD_MANAGER_IMAGE, leader.node().name(), image.restore()));
+              .ifPresent(leader ->
+                  scheduleRestore(
+                      FaultKind.OLD_MANAGER_IMAGE, leader.node().name(), image.restore()));
       case ScenarioEvent.DaemonUnresponsive unresponsive -> makeUnresponsive(unresponsive);
       case ScenarioEvent.WrongClock clock -> wrongClock(clock);
       case ScenarioEvent.AgentStalled stalled -> {
@@ -316,12 +315,11 @@ final class FaultInjector {
 
   private void killLeader() {
     Optional<SimManager> leader = context.leader();
-    leader.ifPresent(
-        manager -> {
-          context.recordClusterFault(FaultKind.LEADER_KILLED);
-          manager.kill();
-          manager.node().later(4_000, manager::start);
-        });
+    leader.ifPresent(manager -> {
+      context.recordClusterFault(FaultKind.LEADER_KILLED);
+      manager.kill();
+      manager.node().later(4_000, manager::start);
+    });
   }
 
   private void change(ScenarioEvent.ManualChange manual) {

@@ -36,10 +36,9 @@ final class ManualChangeInjector {
       case LABELS_REMOVED ->
           update((docker, node) -> docker.relabel(node.id(), node.labels(), new TreeMap<>()));
       case DEMOTED ->
-          update(
-              (docker, node) ->
-                  docker.update(
-                      node.id(), new SwarmNodeUpdate.ToRole(SwarmRole.WORKER), node.version()));
+          update((docker, node) ->
+              docker.update(
+                  node.id(), new SwarmNodeUpdate.ToRole(SwarmRole.WORKER), node.version()));
       case HOSTS_EDITED -> toResult(machine.host().writeHosts(new TreeMap<>()));
       case FIREWALL_REMOVED -> {
         machine.manually().removeFirewall();

@@ -88,11 +88,8 @@ final class OperationSimulation {
     spec.nodes().values().forEach(context::add);
     world()
         .jobFaults()
-        .onReboot(
-            node ->
-                context
-                    .timeline()
-                    .after(1, () -> cutPower(node, Duration.ofMillis(REBOOT_MILLIS))));
+        .onReboot(node ->
+            context.timeline().after(1, () -> cutPower(node, Duration.ofMillis(REBOOT_MILLIS))));
     world().repository().setExporter(this::export);
     context.operator().bootstrap(spec.nodes().firstKey());
     context.timeline().runUntil(Duration.ofMinutes(2).toMillis());
@@ -126,11 +123,10 @@ final class OperationSimulation {
   void killLeader() {
     context
         .leader()
-        .ifPresent(
-            manager -> {
-              manager.kill();
-              manager.node().later(5_000, manager::start);
-            });
+        .ifPresent(manager -> {
+          manager.kill();
+          manager.node().later(5_000, manager::start);
+        });
   }
 
   /** Waits for a leader, and throws the request's error. */
@@ -226,14 +222,13 @@ final class OperationSimulation {
         .ledger()
         .blocks()
         .volumes()
-        .forEach(
-            (volume, record) -> {
-              if (world().repository().isPartial(new DataLocation.Block(volume))
-                  && input.stacks().get(record.stack()) instanceof DesiredStack.Running) {
-                throw new InvariantViolationException(
-                    "NO_PARTIAL_START", "stack " + record.stack() + " runs with partial data");
-              }
-            });
+        .forEach((volume, record) -> {
+          if (world().repository().isPartial(new DataLocation.Block(volume))
+              && input.stacks().get(record.stack()) instanceof DesiredStack.Running) {
+            throw new InvariantViolationException(
+                "NO_PARTIAL_START", "stack " + record.stack() + " runs with partial data");
+          }
+        });
   }
 
   private Duration now() {
@@ -245,11 +240,10 @@ final class OperationSimulation {
     leader =
         context
             .leader()
-            .map(
-                manager ->
-                    known
-                        .filter(it -> manager.term().equals(Optional.of(it.term())))
-                        .orElseGet(() -> newLeader(manager)));
+            .map(manager ->
+                known
+                    .filter(it -> manager.term().equals(Optional.of(it.term())))
+                    .orElseGet(() -> newLeader(manager)));
     return leader;
   }
 

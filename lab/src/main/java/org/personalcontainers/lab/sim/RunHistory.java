@@ -88,8 +88,7 @@ final class RunHistory {
   }
 
   void onResultReceived(Step step, StepResult result) {
-    log(
-        () ->
-            "the leader received the result of " + step.getClass().getSimpleName() + ": " + result);
+    log(() ->
+        "the leader received the result of " + step.getClass().getSimpleName() + ": " + result);
   }
 }

@@ -16,11 +16,10 @@ final class Shrinker {
    * Creates a shrinker for one seed. A run that violates another invariant is a different failure.
    */
   static Shrinker of(long seed, PlanFunction planner, String invariant) {
-    return new Shrinker(
-        scenario ->
-            Simulation.run(seed, scenario, planner, RunHistory.Tracing.OFF).outcome()
-                    instanceof Outcome.Failed(var name, var description)
-                && name.equals(invariant));
+    return new Shrinker(scenario ->
+        Simulation.run(seed, scenario, planner, RunHistory.Tracing.OFF).outcome()
+                instanceof Outcome.Failed(var name, var description)
+            && name.equals(invariant));
   }
 
   /** Repeats until nothing changes, because removing one event can make another unnecessary. */

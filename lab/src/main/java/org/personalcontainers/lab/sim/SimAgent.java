@@ -92,15 +92,14 @@ final class SimAgent {
 
   /** Reuses the last observation if it is recent enough. */
   void observe(Fence fence, long maxAge, Consumer<ObserveResult.Success> reply) {
-    whenAwake(
-        () -> {
-          recordFence(fence);
-          if (lastObservation.isEmpty() || context.timeline().now() - lastObservedAt >= maxAge) {
-            lastObservation = Optional.of(collect());
-            lastObservedAt = context.timeline().now();
-          }
-          reply.accept(new ObserveResult.Success(lastObservation.get(), node.disk().fence()));
-        });
+    whenAwake(() -> {
+      recordFence(fence);
+      if (lastObservation.isEmpty() || context.timeline().now() - lastObservedAt >= maxAge) {
+        lastObservation = Optional.of(collect());
+        lastObservedAt = context.timeline().now();
+      }
+      reply.accept(new ObserveResult.Success(lastObservation.get(), node.disk().fence()));
+    });
   }
 
   private Observation.Reachable collect() {
@@ -115,12 +114,11 @@ final class SimAgent {
 
   void submit(Fence fence, NodeStep step, Consumer<StepResult> reply) {
     long arrival = context.timeline().now();
-    whenAwake(
-        () -> {
-          if (context.timeline().now() - arrival <= MAX_START_DELAY) {
-            accept(fence, step, reply);
-          }
-        });
+    whenAwake(() -> {
+      if (context.timeline().now() - arrival <= MAX_START_DELAY) {
+        accept(fence, step, reply);
+      }
+    });
   }
 
   private void whenAwake(Runnable action) {
@@ -203,11 +201,10 @@ final class SimAgent {
         && context.nodes().all().stream()
             .filter(other -> context.network().reaches(node.name(), other.name()))
             .flatMap(other -> other.agent().jobs.stream())
-            .anyMatch(
-                job ->
-                    job.step instanceof StorageStep.PoolStep
-                        && job != ownJob
-                        && job.since < ownJob.since);
+            .anyMatch(job ->
+                job.step instanceof StorageStep.PoolStep
+                    && job != ownJob
+                    && job.since < ownJob.since);
   }
 
   /** If the agent has restarted, the result is not delivered. */

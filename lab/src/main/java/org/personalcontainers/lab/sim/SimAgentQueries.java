@@ -47,12 +47,11 @@ record SimAgentQueries(SimRepository repository) implements AgentConnector {
     return new RepositoryListing(
         backups,
         backups.stream()
-            .map(
-                it ->
-                    new RepositoryListing.ManifestFile(
-                        it.id(),
-                        ContentHash.of(repository.manifest(it.id())),
-                        List.of(it.id().value())))
+            .map(it ->
+                new RepositoryListing.ManifestFile(
+                    it.id(),
+                    ContentHash.of(repository.manifest(it.id())),
+                    List.of(it.id().value())))
             .toList(),
         0);
   }

@@ -101,23 +101,21 @@ final class SimBootstrap {
       case GRANTED_TO_OTHER ->
           context
               .history()
-              .log(
-                  () ->
-                      "claim of "
-                          + node.name()
-                          + " rejected: "
-                          + other.name()
-                          + " has granted another claim");
+              .log(() ->
+                  "claim of "
+                      + node.name()
+                      + " rejected: "
+                      + other.name()
+                      + " has granted another claim");
       case ALREADY_MEMBER -> {
         context
             .history()
-            .log(
-                () ->
-                    "claim of "
-                        + node.name()
-                        + " rejected: "
-                        + other.name()
-                        + " already belongs to a cluster");
+            .log(() ->
+                "claim of "
+                    + node.name()
+                    + " rejected: "
+                    + other.name()
+                    + " already belongs to a cluster");
         granted.clear();
       }
     }

@@ -194,12 +194,11 @@ final class SimManager {
     resetElectionTimer();
     context.store().invite(node);
     term = context.store().elect(node);
-    term.ifPresent(
-        newTerm -> {
-          context.history().onElected(node.name(), newTerm);
-          lastRound = context.timeline().now();
-          reconciler.becomeLeader(newTerm);
-        });
+    term.ifPresent(newTerm -> {
+      context.history().onElected(node.name(), newTerm);
+      lastRound = context.timeline().now();
+      reconciler.becomeLeader(newTerm);
+    });
   }
 
   private void later(long delay, Runnable action) {

@@ -238,11 +238,8 @@ final class SimOperator {
     approvals++;
     context
         .leader()
-        .ifPresent(
-            leader ->
-                leader
-                    .lastPlan()
-                    .ifPresent(plan -> leader.request(state -> approved(state, plan))));
+        .ifPresent(leader ->
+            leader.lastPlan().ifPresent(plan -> leader.request(state -> approved(state, plan))));
   }
 
   private static ClusterState approved(ClusterState state, Plan plan) {

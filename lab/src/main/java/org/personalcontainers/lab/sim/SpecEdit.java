@@ -91,13 +91,8 @@ sealed interface SpecEdit {
     @Override
     public ClusterSpec applyTo(ClusterSpec spec) {
       TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
-      volumes.replaceAll(
-          (_, volume) ->
-              volume.toBuilder()
-                  .replicas(replicas)
-                  .arbiter(Optional.empty())
-                  .nodes(List.of())
-                  .build());
+      volumes.replaceAll((_, volume) ->
+          volume.toBuilder().replicas(replicas).arbiter(Optional.empty()).nodes(List.of()).build());
       return spec.toBuilder()
           .storage(new StorageSpec(spec.storage().driver(), volumes, spec.storage().tls()))
           .build();

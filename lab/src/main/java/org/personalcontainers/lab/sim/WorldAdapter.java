@@ -78,10 +78,9 @@ final class WorldAdapter {
           context
               .store()
               .newest()
-              .flatMap(
-                  it ->
-                      new StackRepository(it.documents().all())
-                          .payload(deploy.stack(), deploy.content()))
+              .flatMap(it ->
+                  new StackRepository(it.documents().all())
+                      .payload(deploy.stack(), deploy.content()))
               .map(StepPayload::of)
               .orElse(StepPayload.NONE);
       default -> StepPayload.NONE;

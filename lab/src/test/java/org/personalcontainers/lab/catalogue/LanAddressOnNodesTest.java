@@ -153,19 +153,18 @@ class LanAddressOnNodesTest {
             "is already used by stack speaker",
             "192.0.2.7",
             "pi1 is not in the LAN of")
-        .forEach(
-            (other, reason) -> {
-              CommandResult result =
-                  cluster
-                      .first()
-                      .run(
-                          "sh",
-                          "-c",
-                          "echo 'services: {app: {image: avahi, x-lan-address: %s}}' | pcctl stack deploy - --name other --yes"
-                              .formatted(other));
-              assertTrue(!result.ok() && result.err().contains(reason), result.toString());
-              System.out.println(result.err());
-            });
+        .forEach((other, reason) -> {
+          CommandResult result =
+              cluster
+                  .first()
+                  .run(
+                      "sh",
+                      "-c",
+                      "echo 'services: {app: {image: avahi, x-lan-address: %s}}' | pcctl stack deploy - --name other --yes"
+                          .formatted(other));
+          assertTrue(!result.ok() && result.err().contains(reason), result.toString());
+          System.out.println(result.err());
+        });
   }
 
   @Test

@@ -52,10 +52,10 @@ class LoggingOnNodesTest {
         .first()
         .shell(
             """
-        docker service create --detach --no-resolve-image --name job_once --mode global \
-          --container-label com.docker.stack.namespace=job --restart-condition none \
-          %s echo 'say "%s"'
-        """
+            docker service create --detach --no-resolve-image --name job_once --mode global \
+              --container-label com.docker.stack.namespace=job --restart-condition none \
+              %s echo 'say "%s"'
+            """
                 .formatted(TELEGRAF, marker));
     cluster.nodes().forEach(node -> awaitLine(jobLine(node)));
     awaitLine("{stack=logging,service=logging_collector,stream=stderr}");

@@ -199,10 +199,9 @@ class MonitoringOnNodesTest {
     List<String> urls =
         Pattern.compile("url: (.*)").matcher(file).results().map(url -> url.group(1)).toList();
     assertEquals(2, urls.size());
-    urls.forEach(
-        url ->
-            cluster.pcctl(
-                "stack", "exec", "monitoring", "alertmanager", "wget", "-qO-", url + "/-/ready"));
+    urls.forEach(url ->
+        cluster.pcctl(
+            "stack", "exec", "monitoring", "alertmanager", "wget", "-qO-", url + "/-/ready"));
   }
 
   @Test

@@ -63,16 +63,16 @@ class PrivateRegistryOnNodesTest {
             "sh",
             "-c",
             """
-        set -e
-        export DOCKER_CONFIG=$(mktemp -d -p /run)
-        cd $DOCKER_CONFIG
-        echo %3$s | docker login %1$s -u admin --password-stdin > /dev/null
-        echo %2$s > word
-        tar -c word -C / usr/bin/busybox | docker import - %1$s/%2$s:1 > /dev/null
-        docker push %1$s/%2$s:1 | grep -o 'sha256:[0-9a-f]*'
-        docker rmi %1$s/%2$s:1 > /dev/null
-        cd /; rm -r $DOCKER_CONFIG
-        """
+            set -e
+            export DOCKER_CONFIG=$(mktemp -d -p /run)
+            cd $DOCKER_CONFIG
+            echo %3$s | docker login %1$s -u admin --password-stdin > /dev/null
+            echo %2$s > word
+            tar -c word -C / usr/bin/busybox | docker import - %1$s/%2$s:1 > /dev/null
+            docker push %1$s/%2$s:1 | grep -o 'sha256:[0-9a-f]*'
+            docker rmi %1$s/%2$s:1 > /dev/null
+            cd /; rm -r $DOCKER_CONFIG
+            """
                 .formatted(HOST, repository, password))
         .strip();
   }

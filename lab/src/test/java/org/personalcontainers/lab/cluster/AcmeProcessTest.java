@@ -115,11 +115,10 @@ class AcmeProcessTest {
     AcmeResponse.OrderCreated order = createOrder(name, IngressSpec.Challenge.HTTP);
     order
         .keyAuthorizations()
-        .forEach(
-            (token, response) ->
-                ingress.copyFileToContainer(
-                    Transferable.of(response),
-                    "/usr/local/apache2/htdocs/.well-known/acme-challenge/" + token));
+        .forEach((token, response) ->
+            ingress.copyFileToContainer(
+                Transferable.of(response),
+                "/usr/local/apache2/htdocs/.well-known/acme-challenge/" + token));
     SolverConfig solver = new SolverConfig.Http(order.keyAuthorizations(), ingressAddresses());
     return send(new AcmeRequest.FinalizeOrder(account, order.order(), name, pem(key), solver));
   }

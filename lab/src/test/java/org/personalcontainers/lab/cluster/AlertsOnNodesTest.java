@@ -68,12 +68,12 @@ class AlertsOnNodesTest {
     // A third of the default grace period keeps the test short.
     String alerts =
         """
-      alerts:
-        grace: 1m
-        ntfy: {url: secret:ntfy_url}
-        email: {to: me@example.org, server: "%s:8025", tls: none}
-        heartbeat: http://%s/heartbeat/publish?title=home:+heartbeat
-      """
+        alerts:
+          grace: 1m
+          ntfy: {url: secret:ntfy_url}
+          email: {to: me@example.org, server: "%s:8025", tls: none}
+          heartbeat: http://%s/heartbeat/publish?title=home:+heartbeat
+        """
             .formatted(mail.address(), ntfy.address());
     apply(originalSpec + alerts);
   }

@@ -207,10 +207,9 @@ class BlockVolumesOnNodesTest {
           HealthProbe probe = HealthProbe.run(holder);
           return probe.isHealthy()
               && probe.report().orElseThrow().findings().stream()
-                  .anyMatch(
-                      it ->
-                          it.code() == FindingCode.BLOCK_VOLUME_IO_ERROR
-                              && it.concerns(subject(POSTGRES)));
+                  .anyMatch(it ->
+                      it.code() == FindingCode.BLOCK_VOLUME_IO_ERROR
+                          && it.concerns(subject(POSTGRES)));
         });
     databases.verify();
   }
@@ -378,9 +377,8 @@ class BlockVolumesOnNodesTest {
     return BRICK_PORT
         .matcher(brick.run("pgrep", "-af", BRICK_PROCESS).out())
         .results()
-        .anyMatch(
-            port ->
-                client.run("nc", "-z", "-w3", "-s", source, brick.address(), port.group(1)).ok());
+        .anyMatch(port ->
+            client.run("nc", "-z", "-w3", "-s", source, brick.address(), port.group(1)).ok());
   }
 
   private static void restartBrick(RealNode node) {
@@ -407,15 +405,15 @@ class BlockVolumesOnNodesTest {
     LabStack stack = new LabStack(lab, name);
     stack.deploy(
         """
-      services:
-        idle:
-          image: %s
-          entrypoint: [sleep, "100000"]
-          stop_signal: SIGKILL
-          volumes: [data:/usr/lib]
-      volumes:
-        data: {%s}
-      """
+        services:
+          idle:
+            image: %s
+            entrypoint: [sleep, "100000"]
+            stop_signal: SIGKILL
+            volumes: [data:/usr/lib]
+        volumes:
+          data: {%s}
+        """
             .formatted(DatabaseStack.SQLITE_IMAGE, volumeOptions));
     await(
         "a container of " + name,
@@ -460,9 +458,8 @@ class BlockVolumesOnNodesTest {
 
   private boolean hasEvent(EventType type, EventSubject subject) {
     return events().events().stream()
-        .anyMatch(
-            event ->
-                event.id() > lastEvent && event.type() == type && event.subject().equals(subject));
+        .anyMatch(event ->
+            event.id() > lastEvent && event.type() == type && event.subject().equals(subject));
   }
 
   private EventList events() {

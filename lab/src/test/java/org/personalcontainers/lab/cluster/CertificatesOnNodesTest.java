@@ -114,10 +114,9 @@ class CertificatesOnNodesTest {
         () ->
             certificates()
                 .lines()
-                .anyMatch(
-                    line ->
-                        line.startsWith(domain)
-                            && List.of(fragments).stream().allMatch(line::contains)));
+                .anyMatch(line ->
+                    line.startsWith(domain)
+                        && List.of(fragments).stream().allMatch(line::contains)));
   }
 
   @Test

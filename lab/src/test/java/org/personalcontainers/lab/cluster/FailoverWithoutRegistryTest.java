@@ -54,15 +54,14 @@ class FailoverWithoutRegistryTest {
     registry.withExposedPorts(PORT).waitingFor(Wait.forHttp("/v2/")).start();
     prefix = registry.address() + ":" + PORT + "/";
     lab.nodes()
-        .forEach(
-            node ->
-                node.shell(
+        .forEach(node ->
+            node.shell(
 """
 mkdir -p /etc/docker
 echo '{"insecure-registries": ["%s:%d"]}' > /etc/docker/daemon.json
 sync -f /etc && systemctl restart docker
 """
-                        .formatted(registry.address(), PORT)));
+                    .formatted(registry.address(), PORT)));
     RealNode first = lab.node("pi1");
     first.load(
         ImageStore.of(LabHome.fromEnvironment(), System.out::println)

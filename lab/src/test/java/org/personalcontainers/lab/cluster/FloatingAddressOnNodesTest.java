@@ -180,11 +180,10 @@ class FloatingAddressOnNodesTest {
             "in the LAN",
             first().address(),
             "is the address of")
-        .forEach(
-            (address, problem) -> {
-              String error = first().run("pcctl", "cluster", "vip", address, "--yes").err();
-              assertTrue(error.contains(problem), error);
-            });
+        .forEach((address, problem) -> {
+          String error = first().run("pcctl", "cluster", "vip", address, "--yes").err();
+          assertTrue(error.contains(problem), error);
+        });
 
     pcctl("cluster vip " + vip + " --yes");
 

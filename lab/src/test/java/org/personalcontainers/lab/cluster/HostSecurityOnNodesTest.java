@@ -248,12 +248,11 @@ class HostSecurityOnNodesTest {
     String image = pi1.shell("docker inspect -f '{{.Image}}' " + traefik).strip();
     assertAll(
         List.of("touch /entrypoint.sh", "mknod /dev/copy c 1 5", "chown 1 /dev/shm").stream()
-            .map(
-                command ->
-                    () -> {
-                      pi1.shell("docker run --rm --entrypoint '' " + image + " " + command);
-                      assertFalse(succeeds(pi1, "docker exec " + traefik + " " + command), command);
-                    }));
+            .map(command ->
+                () -> {
+                  pi1.shell("docker run --rm --entrypoint '' " + image + " " + command);
+                  assertFalse(succeeds(pi1, "docker exec " + traefik + " " + command), command);
+                }));
   }
 
   @Test

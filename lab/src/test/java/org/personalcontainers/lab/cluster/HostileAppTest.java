@@ -70,10 +70,10 @@ class HostileAppTest {
     // A volume can move only to GlusterFS.
     String cluster =
         """
-      cluster: home
-      nodes: {pi1: {address: %s}}
-      storage: {driver: gluster, block_volumes: false, volumes: {docker: {replicas: 1}}}
-      """
+        cluster: home
+        nodes: {pi1: {address: %s}}
+        storage: {driver: gluster, block_volumes: false, volumes: {docker: {replicas: 1}}}
+        """
             .formatted(node.address());
     node.shell("cat > /root/cluster.yml <<END\n" + cluster + "END");
     pcctl("cluster bootstrap --yes --file /root/cluster.yml");
@@ -92,15 +92,15 @@ class HostileAppTest {
     new LabStack(lab, stack)
         .deploy(
             """
-      services:
-        web:
-          image: %s
-          labels: {%s}
-          volumes: [data:/data]
-          entrypoint: [sh, -c, "trap exit TERM; sleep 99999 & wait"]
-      volumes:
-        data: {}
-      """
+            services:
+              web:
+                image: %s
+                labels: {%s}
+                volumes: [data:/data]
+                entrypoint: [sh, -c, "trap exit TERM; sleep 99999 & wait"]
+            volumes:
+              data: {}
+            """
                 .formatted(DatabaseStack.SQLITE_IMAGE, labels),
             "--no-backup");
   }

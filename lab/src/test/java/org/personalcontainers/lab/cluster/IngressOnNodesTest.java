@@ -129,11 +129,10 @@ class IngressOnNodesTest extends IngressContract {
 
   private RealNode leader() {
     return cluster.nodes().stream()
-        .filter(
-            node ->
-                pi1.run("pcctl", "cluster", "status")
-                    .out()
-                    .contains("\nLeader:   " + node.name() + " "))
+        .filter(node ->
+            pi1.run("pcctl", "cluster", "status")
+                .out()
+                .contains("\nLeader:   " + node.name() + " "))
         .findFirst()
         .orElseThrow();
   }

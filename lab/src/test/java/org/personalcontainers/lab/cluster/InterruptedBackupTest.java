@@ -95,11 +95,10 @@ class InterruptedBackupTest {
    */
   private void interrupt(String restic, String command) {
     lab.nodes()
-        .forEach(
-            node ->
-                node.shell(
-                    "mkdir -p %1$s; mount -t tmpfs cache %1$s; echo %2$s > %1$s/hold"
-                        .formatted(CACHE, restic)));
+        .forEach(node ->
+            node.shell(
+                "mkdir -p %1$s; mount -t tmpfs cache %1$s; echo %2$s > %1$s/hold"
+                    .formatted(CACHE, restic)));
     cluster.first().shell("systemd-run --quiet pcctl " + command);
     Predicate<RealNode> held = node -> node.run("test", "-e", CACHE + "/held").ok();
     Await.until(TIMEOUT, "restic " + restic, () -> lab.nodes().stream().anyMatch(held));
@@ -122,13 +121,12 @@ class InterruptedBackupTest {
 
   private Optional<NodeName> leader() {
     return lab.nodes().stream()
-        .flatMap(
-            node ->
-                DaemonSocket.MANAGER
-                    .get(node, "/v1/cluster", JsonCodec.of(ClusterInfo.class))
-                    .flatMap(ClusterInfo::leader)
-                    .filter(node.name()::equals)
-                    .stream())
+        .flatMap(node ->
+            DaemonSocket.MANAGER
+                .get(node, "/v1/cluster", JsonCodec.of(ClusterInfo.class))
+                .flatMap(ClusterInfo::leader)
+                .filter(node.name()::equals)
+                .stream())
         .findFirst();
   }
 }

@@ -74,10 +74,9 @@ class IsolationOnNodesTest {
   private void awaitRoute(String name) {
     String command = "curl -fsk -m3 --connect-to ::127.0.0.1 https://" + name + ".lab.test/version";
     lab.nodes()
-        .forEach(
-            node ->
-                Await.until(
-                    TIMEOUT, node + " to serve " + name, () -> node.run("sh", "-c", command).ok()));
+        .forEach(node ->
+            Await.until(
+                TIMEOUT, node + " to serve " + name, () -> node.run("sh", "-c", command).ok()));
   }
 
   private static CommandResult in(RealNode node, String service, String script) {
@@ -142,9 +141,8 @@ class IsolationOnNodesTest {
         victim.stream().filter(it -> it.startsWith("172.20.")).findFirst().orElseThrow();
     for (RealNode node : lab.nodes()) {
       assertTrue(in(node, "core_traefik", "nc -zw2 " + overlay + " 9898").ok());
-      victim.forEach(
-          address ->
-              assertFalse(in(node, "hostile_app", "nc -zw1 " + address + " 9898").ok(), address));
+      victim.forEach(address ->
+          assertFalse(in(node, "hostile_app", "nc -zw1 " + address + " 9898").ok(), address));
       assertTrue(resolves(node, "core_traefik"));
       assertFalse(resolves(node, "app1_app") || resolves(node, "tasks.app1_app"));
       assertTrue(LabIngress.isServing(node));
@@ -152,10 +150,9 @@ class IsolationOnNodesTest {
       // Even a packet that gets no reply must not pass through the ingress.
       String ingress =
           addresses(node, "core_traefik").stream()
-              .filter(
-                  it ->
-                      it.startsWith("172.20.")
-                          && in(node, "hostile_app", "ip route add " + overlay + " via " + it).ok())
+              .filter(it ->
+                  it.startsWith("172.20.")
+                      && in(node, "hostile_app", "ip route add " + overlay + " via " + it).ok())
               .findFirst()
               .orElseThrow();
       assertFalse(in(node, "hostile_app", "nc -zw1 " + overlay + " 9898").ok(), "via " + ingress);

@@ -89,22 +89,20 @@ public record MaintainedCluster(RealLab lab) {
         "the operation",
         () -> {
           read("/v1/operations", OperationList.class)
-              .flatMap(
-                  list ->
-                      list.operations().reversed().stream()
-                          .filter(it -> it.kind() == OperationList.Kind.MAINTAIN_NODES)
-                          .findFirst())
+              .flatMap(list ->
+                  list.operations().reversed().stream()
+                      .filter(it -> it.kind() == OperationList.Kind.MAINTAIN_NODES)
+                      .findFirst())
               .filter(item -> seen.isEmpty() || !seen.getLast().equals(item))
-              .ifPresent(
-                  item -> {
-                    seen.add(item);
-                    System.out.println(
-                        Instant.now()
-                            + " "
-                            + item.message().orElse(item.phase())
-                            + " "
-                            + item.waiting().stream().map(PlanResponse.Wait::text).toList());
-                  });
+              .ifPresent(item -> {
+                seen.add(item);
+                System.out.println(
+                    Instant.now()
+                        + " "
+                        + item.message().orElse(item.phase())
+                        + " "
+                        + item.waiting().stream().map(PlanResponse.Wait::text).toList());
+              });
           return !seen.isEmpty()
               && (seen.getLast().state() != Operation.State.RUNNING || until.test(seen.getLast()));
         });

@@ -220,10 +220,9 @@ class OwnCodeOnNodesTest {
         "a later run",
         () ->
             runs("tick").stream()
-                .anyMatch(
-                    it ->
-                        it.state() == JobList.State.SUCCEEDED
-                            && it.time().isAfter(cut.plusSeconds(30))));
+                .anyMatch(it ->
+                    it.state() == JobList.State.SUCCEEDED
+                        && it.time().isAfter(cut.plusSeconds(30))));
 
     run("pcctl stack jobs jobs");
     List<JobList.Run> runs = runs("tick");

@@ -108,21 +108,18 @@ class RollingRebootTest {
             .orElseThrow();
     List<RealNode> others =
         lab.nodes().stream().filter(node -> !node.name().equals(victim.name())).toList();
-    others.forEach(
-        node ->
-            node.shell(
-                """
-     cd /etc/systemd/system && mkdir -p personal-containers-manager.service.d
-     printf '[Service]\\nEnvironment=JDK_JAVA_OPTIONS=-Dpersonal-containers.operation-timeout=75\\n' > personal-containers-manager.service.d/test.conf
-     sync -f /
-     """));
+    others.forEach(node ->
+        node.shell(
+            """
+            cd /etc/systemd/system && mkdir -p personal-containers-manager.service.d
+            printf '[Service]\\nEnvironment=JDK_JAVA_OPTIONS=-Dpersonal-containers.operation-timeout=75\\n' > personal-containers-manager.service.d/test.conf
+            sync -f /
+            """));
     cluster.start("cluster reboot");
-    cluster.follow(
-        _ ->
-            !leader
-                .output(
-                    "docker", "node", "inspect", victim.toString(), "-f", "{{.Spec.Availability}}")
-                .equals("active"));
+    cluster.follow(_ ->
+        !leader
+            .output("docker", "node", "inspect", victim.toString(), "-f", "{{.Spec.Availability}}")
+            .equals("active"));
     lab.kill(lab.nodes().stream().map(RealNode::name).toList());
     lab.boot(others.stream().map(RealNode::name).toList(), BrickDiskState.ATTACHED);
     List<String> boots = others.stream().map(MaintainedCluster::bootId).toList();
@@ -136,10 +133,9 @@ class RollingRebootTest {
 
     lab.boot(victim.name(), BrickDiskState.ATTACHED);
     String boot = MaintainedCluster.bootId(victim);
-    others.forEach(
-        node ->
-            node.shell(
-                "systemctl revert personal-containers-manager && systemctl restart personal-containers-manager"));
+    others.forEach(node ->
+        node.shell(
+            "systemctl revert personal-containers-manager && systemctl restart personal-containers-manager"));
     cluster.pcctl("operation retry " + failed.id() + " --yes");
     OperationList.Item resumed =
         cluster.follow(it -> it.progress().filter(progress -> progress.done() > 0).isPresent());

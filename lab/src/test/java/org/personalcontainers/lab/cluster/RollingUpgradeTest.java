@@ -72,11 +72,10 @@ class RollingUpgradeTest {
             SimpleFileServer.OutputLevel.NONE);
     server.start();
     lab.nodes()
-        .forEach(
-            node ->
-                node.shell(
-                    "rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] http://%s:%d /' > /etc/apt/sources.list"
-                        .formatted(host, server.getAddress().getPort())));
+        .forEach(node ->
+            node.shell(
+                "rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] http://%s:%d /' > /etc/apt/sources.list"
+                    .formatted(host, server.getAddress().getPort())));
     requests = new RequestStream(lab);
     original = versions().getFirst();
   }

@@ -62,9 +62,8 @@ class TopOnNodesTest {
         "the busy service to use CPU and memory",
         () ->
             top(pi1).services().stream()
-                .anyMatch(
-                    service ->
-                        service.cpuMillicores() > 100 && service.memoryUsedBytes() > 25 << 20));
+                .anyMatch(service ->
+                    service.cpuMillicores() > 100 && service.memoryUsedBytes() > 25 << 20));
     assertEquals(List.of(new NodeName("pi3")), top(pi1).services().getFirst().nodes());
     Await.until(
         TIMEOUT,

@@ -88,14 +88,14 @@ class UnattendedNodeTest {
               .formatted(KnotServer.SECRET, url));
       node.shell(
           """
-      { pcctl cluster show --output yaml | sed '/^ingress:/,$d'; cat; } <<END | pcctl cluster apply --yes --file -
-      ingress:
-        domain: lab.test
-        ui: public
-        zones: {lab.test: {provider: rfc2136, server: %s, key: acme, secret: dns_key}}
-        dynamic_dns: {adopt: [adopted.lab.test], url_secret: ddns_url, lookup: ["%2$s/wrong", "%2$s/a", "%2$s/b"]}
-      END
-      """
+          { pcctl cluster show --output yaml | sed '/^ingress:/,$d'; cat; } <<END | pcctl cluster apply --yes --file -
+          ingress:
+            domain: lab.test
+            ui: public
+            zones: {lab.test: {provider: rfc2136, server: %s, key: acme, secret: dns_key}}
+            dynamic_dns: {adopt: [adopted.lab.test], url_secret: ddns_url, lookup: ["%2$s/wrong", "%2$s/a", "%2$s/b"]}
+          END
+          """
               .formatted(dns.address(), url));
       for (int round = 1; round <= 2; round++) {
         last.set(round);
@@ -173,17 +173,17 @@ class UnattendedNodeTest {
   void windowUpdatesTheOsAndRebootsButKeepsTheProduct() {
     node.shell(
         """
-     set -e; mkdir -p /srv/apt/tree/DEBIAN; cd /srv/apt
-     for package in runc-example=1 runc-example=2 pcctl=9; do
-       printf 'Package: %s\\nVersion: %s\\nArchitecture: all\\nMaintainer: a\\nDescription: a\\n' ${package%=*} ${package#*=} > tree/DEBIAN/control
-       dpkg-deb --build tree $package.deb
-       cat tree/DEBIAN/control >> Packages
-       printf 'Filename: %s\\nSize: %s\\nSHA256: %.64s\\n\\n' $package.deb $(stat -c %s $package.deb) "$(sha256sum $package.deb)" >> Packages
-     done
-     dpkg -i runc-example=1.deb
-     rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] copy:/srv/apt /' > /etc/apt/sources.list
-     apt-get -q update
-     """);
+        set -e; mkdir -p /srv/apt/tree/DEBIAN; cd /srv/apt
+        for package in runc-example=1 runc-example=2 pcctl=9; do
+          printf 'Package: %s\\nVersion: %s\\nArchitecture: all\\nMaintainer: a\\nDescription: a\\n' ${package%=*} ${package#*=} > tree/DEBIAN/control
+          dpkg-deb --build tree $package.deb
+          cat tree/DEBIAN/control >> Packages
+          printf 'Filename: %s\\nSize: %s\\nSHA256: %.64s\\n\\n' $package.deb $(stat -c %s $package.deb) "$(sha256sum $package.deb)" >> Packages
+        done
+        dpkg -i runc-example=1.deb
+        rm -f /etc/apt/sources.list.d/*; echo 'deb [trusted=yes] copy:/srv/apt /' > /etc/apt/sources.list
+        apt-get -q update
+        """);
     cluster.pcctl("cluster updates");
     assertEquals(
         1,

@@ -97,12 +97,11 @@ class UsersOnNodesTest {
   private void assertRevokedBy(String command, TlsIdentity identity, Map<String, String> headers) {
     List<BoundedHttpClient> clients =
         managers.stream()
-            .map(
-                manager ->
-                    BoundedHttpClient.tls(
-                        new InetSocketAddress(manager.address(), 7670),
-                        () -> ClusterTls.of(identity),
-                        new ExpectedPeer.AnyKey()))
+            .map(manager ->
+                BoundedHttpClient.tls(
+                    new InetSocketAddress(manager.address(), 7670),
+                    () -> ClusterTls.of(identity),
+                    new ExpectedPeer.AnyKey()))
             .toList();
     try {
       clients.forEach(client -> assertEquals(200, whoami(client, headers)));

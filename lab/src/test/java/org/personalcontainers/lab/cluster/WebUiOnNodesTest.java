@@ -39,9 +39,8 @@ class WebUiOnNodesTest {
           lab.node("pi1")
               .shell("cd /opt/docker && rm -f app.yml && echo original > app.yml && sync app.yml");
           return lab.nodes().stream()
-              .allMatch(
-                  node ->
-                      node.run("sh", "-c", "test -s /gluster/volumes/docker/brick.*/app.yml").ok());
+              .allMatch(node ->
+                  node.run("sh", "-c", "test -s /gluster/volumes/docker/brick.*/app.yml").ok());
         });
     SplitBrainInjector.inject(lab.nodes(), "hostname >> app.yml; diverge app.yml $DATA");
     browser.run("tests/decisions.spec.ts");

@@ -100,10 +100,9 @@ class WildcardsOnNodesTest {
             pi1.run("pcctl", "cert", "ls")
                 .out()
                 .lines()
-                .anyMatch(
-                    line ->
-                        line.startsWith(domain + " ")
-                            && Stream.of(fragments).allMatch(line::contains)));
+                .anyMatch(line ->
+                    line.startsWith(domain + " ")
+                        && Stream.of(fragments).allMatch(line::contains)));
   }
 
   private void awaitServed(String domain, RealNode node) {

@@ -47,10 +47,8 @@ class WorkersOnNodesTest {
     pi1 = lab.node("pi1");
     worker =
         lab.nodes().stream()
-            .filter(
-                node ->
-                    node.output("docker", "info", "-f", "{{.Swarm.ControlAvailable}}")
-                        .equals("false"))
+            .filter(node ->
+                node.output("docker", "info", "-f", "{{.Swarm.ControlAvailable}}").equals("false"))
             .findFirst()
             .orElseThrow();
     ingress.deploy(pi1);

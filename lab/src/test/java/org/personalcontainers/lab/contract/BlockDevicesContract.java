@@ -184,10 +184,9 @@ abstract class BlockDevicesContract extends PortContract {
     options.put("cluster.heal-timeout", "60");
     assertDone(() -> first.gluster().create(STORE, bricks, 0, options));
     assertDone(() -> first.gluster().start(STORE));
-    eventually(
-        () ->
-            require(awaitKnown(first.gluster()::volumes), STORE).bricks().stream()
-                .allMatch(brick -> brick.state() == Brick.State.ONLINE));
+    eventually(() ->
+        require(awaitKnown(first.gluster()::volumes), STORE).bricks().stream()
+            .allMatch(brick -> brick.state() == Brick.State.ONLINE));
     nodes.forEach(node -> mount(node, nodes));
     return nodes;
   }

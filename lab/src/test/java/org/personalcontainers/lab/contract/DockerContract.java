@@ -92,10 +92,8 @@ abstract class DockerContract extends SwarmContract {
     SwarmNode before = swarmNode(node, node);
     TreeMap<LabelName, String> labels = new TreeMap<>();
     labels.put(new LabelName("media"), "true");
-    eventually(
-        () ->
-            node.docker().relabel(before.id(), before.labels(), labels)
-                instanceof DaemonResult.Done);
+    eventually(() ->
+        node.docker().relabel(before.id(), before.labels(), labels) instanceof DaemonResult.Done);
     assertEquals(labels, swarmNode(node, node).labels());
     assertNotEquals(before.version(), swarmNode(node, node).version());
     SwarmNodeUpdate drain = new SwarmNodeUpdate.ToAvailability(Availability.DRAIN);
@@ -117,10 +115,8 @@ abstract class DockerContract extends SwarmContract {
     var gpu = new TreeMap<>(Map.of(new LabelName("gpu"), "true"));
     change(node, node, new SwarmNodeUpdate.ToAvailability(Availability.PAUSE));
 
-    eventually(
-        () ->
-            node.docker().relabel(before.id(), before.labels(), media)
-                instanceof DaemonResult.Done);
+    eventually(() ->
+        node.docker().relabel(before.id(), before.labels(), media) instanceof DaemonResult.Done);
     assertInstanceOf(
         DaemonResult.Done.class,
         awaitDefiniteResult(() -> node.docker().relabel(before.id(), before.labels(), media)));
@@ -198,10 +194,8 @@ abstract class DockerContract extends SwarmContract {
     initSwarm(node);
     long before = cluster(node).version();
     Duration expected = Duration.ofSeconds(2);
-    eventually(
-        () ->
-            node.docker().setHeartbeat(expected, cluster(node).version())
-                instanceof DaemonResult.Done);
+    eventually(() ->
+        node.docker().setHeartbeat(expected, cluster(node).version()) instanceof DaemonResult.Done);
     assertEquals(expected, cluster(node).heartbeat());
     assertInstanceOf(
         DaemonResult.Outdated.class,
@@ -223,10 +217,9 @@ abstract class DockerContract extends SwarmContract {
     initSwarm(node);
     assertDone(
         () -> node.docker().create(new SwarmNetwork.Overlay(PROXY, Optional.empty(), true, false)));
-    eventually(
-        () ->
-            cluster(node).networks().get(PROXY) instanceof SwarmNetwork.Overlay created
-                && created.subnet().filter(POOL::contains).isPresent());
+    eventually(() ->
+        cluster(node).networks().get(PROXY) instanceof SwarmNetwork.Overlay created
+            && created.subnet().filter(POOL::contains).isPresent());
   }
 
   @Test

@@ -163,13 +163,11 @@ abstract class FakeDnsApi implements AutoCloseable {
    */
   synchronized String listAsJson(ApiRequest request, String format) {
     return records.entrySet().stream()
-        .filter(
-            entry ->
-                entry.getValue().name().equals(request.query().get("name"))
-                    && entry.getValue().type().equals(request.query().get("type")))
-        .map(
-            entry ->
-                format.formatted(entry.getKey(), entry.getValue().content().replace("\"", "\\\"")))
+        .filter(entry ->
+            entry.getValue().name().equals(request.query().get("name"))
+                && entry.getValue().type().equals(request.query().get("type")))
+        .map(entry ->
+            format.formatted(entry.getKey(), entry.getValue().content().replace("\"", "\\\"")))
         .collect(Collectors.joining(",", "[", "]"));
   }
 

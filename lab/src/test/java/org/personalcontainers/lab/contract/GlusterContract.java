@@ -84,15 +84,14 @@ abstract class GlusterContract extends PoolContract {
       int brick = index;
       eventually(() -> brickIs(first, brick, Brick.State.ONLINE));
     }
-    assertDone(
-        () ->
-            first
-                .host()
-                .mount(
-                    DATA,
-                    MOUNT_POINT,
-                    new MountStatus.Source.Volume(DATA),
-                    nodes.stream().map(NodePorts::name).toList()));
+    assertDone(() ->
+        first
+            .host()
+            .mount(
+                DATA,
+                MOUNT_POINT,
+                new MountStatus.Source.Volume(DATA),
+                nodes.stream().map(NodePorts::name).toList()));
     return nodes;
   }
 
@@ -225,22 +224,17 @@ abstract class GlusterContract extends PoolContract {
   void replacesBrickWithEmptyOne() {
     List<NodePorts> nodes = volume();
     NodePorts first = nodes.getFirst();
-    assertRejected(
-        () ->
-            first
-                .gluster()
-                .replace(
-                    DATA,
-                    nodes.get(2).name().value(),
-                    brick(nodes.get(2), 2),
-                    brick(nodes.get(2), 1)));
+    assertRejected(() ->
+        first
+            .gluster()
+            .replace(
+                DATA, nodes.get(2).name().value(), brick(nodes.get(2), 2), brick(nodes.get(2), 1)));
     replaceBrick(nodes.get(2), first);
   }
 
   final void resumeHealing(NodePorts node) {
-    assertDone(
-        () ->
-            node.gluster().set(DATA, new TreeMap<>(Map.of(GlusterVolume.SELF_HEAL_OPTION, "on"))));
+    assertDone(() ->
+        node.gluster().set(DATA, new TreeMap<>(Map.of(GlusterVolume.SELF_HEAL_OPTION, "on"))));
   }
 
   @Test
@@ -296,18 +290,14 @@ abstract class GlusterContract extends PoolContract {
     assertDone(() -> first.host().createBrick(DATA, brick(first, 2)));
     assertInstanceOf(
         DaemonResult.Indeterminate.class,
-        awaitResult(
-            () ->
-                first
-                    .gluster()
-                    .replace(DATA, first.name().value(), brick(first, 1), brick(first, 2))));
+        awaitResult(() ->
+            first.gluster().replace(DATA, first.name().value(), brick(first, 1), brick(first, 2))));
     awaitFullyConnected(nodes);
     eventually(() -> awaitKnown(first.gluster()::volumes).containsKey(DATA));
     assertEquals(brick(first, 1).path(), volume(first).bricks().getFirst().path());
     assertDone(() -> first.host().createBrick(DATA, brick(first, 3)));
-    assertDone(
-        () ->
-            first.gluster().replace(DATA, first.name().value(), brick(first, 1), brick(first, 3)));
+    assertDone(() ->
+        first.gluster().replace(DATA, first.name().value(), brick(first, 1), brick(first, 3)));
     assertEquals(brick(first, 3).path(), volume(nodes.get(1)).bricks().getFirst().path());
   }
 

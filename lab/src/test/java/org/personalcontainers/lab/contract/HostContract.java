@@ -298,14 +298,12 @@ abstract class HostContract extends PortContract {
     BrickLocation two = brick(node, 2, "two");
     assertDone(() -> node.host().createBrick(DATA, one));
     assertDone(() -> node.host().createBrick(DATA, two));
-    assertDone(
-        () ->
-            node.host()
-                .mount(DATA, MOUNT_POINT, new MountStatus.Source.Directory(one.path()), List.of()));
-    assertRejected(
-        () ->
-            node.host()
-                .mount(DATA, MOUNT_POINT, new MountStatus.Source.Directory(two.path()), List.of()));
+    assertDone(() ->
+        node.host()
+            .mount(DATA, MOUNT_POINT, new MountStatus.Source.Directory(one.path()), List.of()));
+    assertRejected(() ->
+        node.host()
+            .mount(DATA, MOUNT_POINT, new MountStatus.Source.Directory(two.path()), List.of()));
     assertEquals(new MountStatus.Source.Directory(one.path()), mount(node).orElseThrow().source());
   }
 

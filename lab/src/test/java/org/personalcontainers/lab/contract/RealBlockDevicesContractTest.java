@@ -164,10 +164,8 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
     Duration mounting =
         clientTimestamp(node, "ActiveEnter").minus(clientTimestamp(node, "InactiveExit"));
     assertTrue(mounting.isPositive() && mounting.toSeconds() < 4, "mounted in " + mounting);
-    eventually(
-        () ->
-            !node.output("nft", "list set inet personal_containers_fence refused")
-                .contains("24007"));
+    eventually(() ->
+        !node.output("nft", "list set inet personal_containers_fence refused").contains("24007"));
   }
 
   private static Duration clientTimestamp(RealNode node, String event) {
@@ -258,15 +256,14 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
         "printf x | dd of=$(ls " + BRICK + "/.shard/*.3) bs=1 seek=9999999 conv=notrunc,fsync");
     assertEquals(2, versions(all, 3));
 
-    assertDone(
-        () ->
-            blocks(all.get(1))
-                .attach(
-                    VOLUME,
-                    2,
-                    Optional.empty(),
-                    new DirtyShards(new TreeSet<>(Set.of(3, 99))),
-                    Optional.empty()));
+    assertDone(() ->
+        blocks(all.get(1))
+            .attach(
+                VOLUME,
+                2,
+                Optional.empty(),
+                new DirtyShards(new TreeSet<>(Set.of(3, 99))),
+                Optional.empty()));
 
     assertEquals(1, versions(all, 3));
   }
@@ -309,12 +306,11 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
     String before = lab.node(node.name()).shell(checksum);
     assertDone(() -> blocks(node).detach(Optional.of(VOLUME), 1));
     String size = "0x%016x%048x".formatted(SIZE / 2, 0);
-    all.forEach(
-        each ->
-            nodes.shell(
-                each,
-                "setfattr -n trusted.glusterfs.shard.file-size -v %s %s/%s"
-                    .formatted(size, BRICK, VOLUME.imageName())));
+    all.forEach(each ->
+        nodes.shell(
+            each,
+            "setfattr -n trusted.glusterfs.shard.file-size -v %s %s/%s"
+                .formatted(size, BRICK, VOLUME.imageName())));
 
     assertDone(() -> blocks(node).attach(VOLUME, 2, Optional.empty()));
 
@@ -359,11 +355,9 @@ dd if=$device bs=4k skip=15000 count=1 iflag=direct | cmp -n 4096 - /dev/zero
   private long versions(List<NodePorts> all, int shard) {
     List<ShardChecksums> copies =
         all.stream()
-            .map(
-                node ->
-                    assertDoesNotThrow(
-                        () ->
-                            copyOn(node).checksums(shard, lab.node(node.name()).hostPath("/run"))))
+            .map(node ->
+                assertDoesNotThrow(
+                    () -> copyOn(node).checksums(shard, lab.node(node.name()).hostPath("/run"))))
             .toList();
     copies.forEach(copy -> assertEquals(Optional.empty(), copy.error()));
     return copies.stream().map(ShardChecksums::checksums).distinct().count();

@@ -104,10 +104,8 @@ class RealGlusterContractTest extends GlusterContract {
     NodePorts first = volume().getFirst();
     lab.node("pi1").output("sh", "-ec", "echo kept > /mnt/data/lost; sync /mnt/data/lost");
     lab.nodes()
-        .forEach(
-            node ->
-                nodes.eventually(
-                    TIMEOUT, () -> node.run("sh", "-c", WRITE_FINISHED).exitCode() == 0));
+        .forEach(node ->
+            nodes.eventually(TIMEOUT, () -> node.run("sh", "-c", WRITE_FINISHED).exitCode() == 0));
     lab.node("pi3").output("sh", "-ec", SIMULATE_LOST_FILE, "sh", "lose");
     nodes.eventually(TIMEOUT, () -> isMarkedAsLost(first));
 

@@ -113,12 +113,11 @@ class RealHostContractTest extends HostContract {
     real.getFirst()
         .shell("systemd-run -q --unit=listener sh -c 'exec nc -k -u -l 4789 > /run/received'");
 
-    eventually(
-        () -> {
-          send(real.get(2), "outsider", three.getFirst());
-          send(real.get(1), "member", three.getFirst());
-          return real.getFirst().output("cat", "/run/received").contains("member");
-        });
+    eventually(() -> {
+      send(real.get(2), "outsider", three.getFirst());
+      send(real.get(1), "member", three.getFirst());
+      return real.getFirst().output("cat", "/run/received").contains("member");
+    });
 
     assertFalse(real.getFirst().output("cat", "/run/received").contains("outsider"));
   }
@@ -184,19 +183,15 @@ class RealHostContractTest extends HostContract {
         new BrickLocation(
             node.name(), new HostPath("/gluster/volumes/data"), 1, new BrickId("one"));
     assertDone(() -> node.host().createBrick(data, brick));
-    assertDone(
-        () ->
-            node.host()
-                .mount(
-                    data, mountPoint, new MountStatus.Source.Directory(brick.path()), List.of()));
+    assertDone(() ->
+        node.host()
+            .mount(data, mountPoint, new MountStatus.Source.Directory(brick.path()), List.of()));
     assertDone(() -> node.host().createStandardDirectories(mountPoint, VolumeSpec.Layout.STANDARD));
 
     HostPath elsewhere = new HostPath("/srv/redis");
     HostPath redis = mountPoint.resolve("services").resolve("redis");
-    assertDone(
-        () ->
-            node.host()
-                .createDirectories(new TreeSet<>(List.of(elsewhere, redis.resolve("data")))));
+    assertDone(() ->
+        node.host().createDirectories(new TreeSet<>(List.of(elsewhere, redis.resolve("data")))));
 
     assertEquals(
         "2775 root docker\n2775 root docker",

@@ -72,18 +72,13 @@ class RealStackContractTest extends StackContract {
    */
   private ServiceStatus awaitTaskError(NodePorts node, ServiceName name, String fragment) {
     List<ServiceStatus> matches = new ArrayList<>();
-    eventually(
-        () -> {
-          Optional.of(service(node, name))
-              .filter(
-                  status ->
-                      status
-                          .error()
-                          .filter(error -> error.message().contains(fragment))
-                          .isPresent())
-              .ifPresent(matches::add);
-          return !matches.isEmpty();
-        });
+    eventually(() -> {
+      Optional.of(service(node, name))
+          .filter(status ->
+              status.error().filter(error -> error.message().contains(fragment)).isPresent())
+          .ifPresent(matches::add);
+      return !matches.isEmpty();
+    });
     System.out.println("task error: " + matches.getFirst().error().orElseThrow());
     return matches.getFirst();
   }

@@ -129,13 +129,12 @@ class RealVolumeMountTest {
             .host()
             .createStandardDirectories(MOUNT_POINT, VolumeSpec.Layout.STANDARD));
     members.forEach(node -> nodes.eventually(Duration.ofSeconds(5), () -> isHealthy(node)));
-    members.forEach(
-        node ->
-            assertInstanceOf(
-                BrickContent.Claimed.class,
-                PortContract.require(node.host().bricks().ifKnown().orElseThrow(), DATA)
-                    .bricks()
-                    .get(1)));
+    members.forEach(node ->
+        assertInstanceOf(
+            BrickContent.Claimed.class,
+            PortContract.require(node.host().bricks().ifKnown().orElseThrow(), DATA)
+                .bricks()
+                .get(1)));
     assertFalse(
         lab.node("pi1")
             .run("unshare", "-m", "sh", "-c", "umount -l /opt/docker && touch /opt/docker/file")

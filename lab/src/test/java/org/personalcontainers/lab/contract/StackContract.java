@@ -109,18 +109,17 @@ abstract class StackContract extends PortContract {
   private void deploy(NodePorts node, RenderResult.Ready ready) {
     AtomicReference<DaemonResult> result =
         new AtomicReference<>(new DaemonResult.Indeterminate("not attempted"));
-    eventually(
-        () -> {
-          result.set(node.docker().deploy(BLOG, ready.stack()));
-          boolean finished =
-              result.get() instanceof DaemonResult.Done
-                  || result.get() instanceof DaemonResult.Rejected;
-          if (!finished) {
-            System.out.println("deploy: " + result.get());
-            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_JITTER.toNanos()));
-          }
-          return finished;
-        });
+    eventually(() -> {
+      result.set(node.docker().deploy(BLOG, ready.stack()));
+      boolean finished =
+          result.get() instanceof DaemonResult.Done
+              || result.get() instanceof DaemonResult.Rejected;
+      if (!finished) {
+        System.out.println("deploy: " + result.get());
+        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_JITTER.toNanos()));
+      }
+      return finished;
+    });
     assertDone(result::get);
   }
 
@@ -199,12 +198,11 @@ abstract class StackContract extends PortContract {
     NodePorts node = manager();
     deployAndAwait(node, webAndDb("0"));
     AtomicInteger settings = new AtomicInteger();
-    eventually(
-        () -> {
-          long before = service(node, DB).version();
-          deployAndAwait(node, webAndDb(String.valueOf(settings.incrementAndGet())));
-          return service(node, DB).version() == before;
-        });
+    eventually(() -> {
+      long before = service(node, DB).version();
+      deployAndAwait(node, webAndDb(String.valueOf(settings.incrementAndGet())));
+      return service(node, DB).version() == before;
+    });
   }
 
   @Test

@@ -58,17 +58,17 @@ class AptRepositoryOnNodeTest {
     }
     version = host("dpkg-deb --field new/pcctl_*.deb Version").output();
     host("""
-        mkdir -m 700 gnupg old
-        for key in release attacker; do
-          gpg -q --batch --passphrase '' --quick-generate-key $key@example.org ed25519 sign never
-        done
-        dpkg-deb -R new/pcctl_*.deb tree
-        sed -i 's/^Version: .*/Version: %s/' tree/DEBIAN/control
-        dpkg-deb -Znone --build tree old
-        "$release" --key release@example.org --packages old out
-        "$release" --key release@example.org --packages new out
-        cp -r out/apt served
-        """
+    mkdir -m 700 gnupg old
+    for key in release attacker; do
+      gpg -q --batch --passphrase '' --quick-generate-key $key@example.org ed25519 sign never
+    done
+    dpkg-deb -R new/pcctl_*.deb tree
+    sed -i 's/^Version: .*/Version: %s/' tree/DEBIAN/control
+    dpkg-deb -Znone --build tree old
+    "$release" --key release@example.org --packages old out
+    "$release" --key release@example.org --packages new out
+    cp -r out/apt served
+    """
             .formatted(OLD))
         .runChecked();
 
@@ -99,9 +99,9 @@ class AptRepositoryOnNodeTest {
 
     CommandResult changed =
         host("""
-            touch tree/usr/bin/extra && dpkg-deb -Znone --build tree old
-            "$release" --key release@example.org --packages old out
-            """)
+        touch tree/usr/bin/extra && dpkg-deb -Znone --build tree old
+        "$release" --key release@example.org --packages old out
+        """)
             .run();
     assertFalse(changed.ok());
     assertTrue(changed.err().contains("exists with different content"), changed.toString());

@@ -82,10 +82,9 @@ final class BackupSimulationTest {
             Optional.empty(),
             new TreeMap<>(),
             Optional.of(SimRepository.KEY.value()));
-    cluster.request(
-        api ->
-            new BackupService(api)
-                .setUp(ADMIN, new BackupMessages.Setup(credentials, false, TimeZoneName.UTC)));
+    cluster.request(api ->
+        new BackupService(api)
+            .setUp(ADMIN, new BackupMessages.Setup(credentials, false, TimeZoneName.UTC)));
     deploy(cluster, SHOP);
     deploy(cluster, WIKI);
     cluster.run(Duration.ofMinutes(1));
@@ -96,23 +95,20 @@ final class BackupSimulationTest {
   private static void deploy(OperationSimulation cluster, StackName stack)
       throws InterruptedException {
     var request = new DeployStackRequest("compose.yml", COMPOSE, new TreeMap<>(), new TreeMap<>());
-    cluster.request(
-        api ->
-            new StackUpdater(api, stack).deploy(request, Optional.empty(), true, _ -> {}, ADMIN));
+    cluster.request(api ->
+        new StackUpdater(api, stack).deploy(request, Optional.empty(), true, _ -> {}, ADMIN));
   }
 
   private static OperationId backUp(OperationSimulation cluster, StackName stack)
       throws InterruptedException {
     return cluster
-        .request(
-            api ->
-                new BackupService(api)
-                    .start(
-                        ADMIN,
-                        new BackupMessages.Selection(List.of(stack)),
-                        it ->
-                            new BackupAction.BackUp(
-                                it, BackupAction.Reason.MANUAL, Optional.empty())))
+        .request(api ->
+            new BackupService(api)
+                .start(
+                    ADMIN,
+                    new BackupMessages.Selection(List.of(stack)),
+                    it ->
+                        new BackupAction.BackUp(it, BackupAction.Reason.MANUAL, Optional.empty())))
         .operations()
         .getFirst()
         .id();
@@ -120,9 +116,8 @@ final class BackupSimulationTest {
 
   private static List<BackupList.Item> backups(OperationSimulation cluster, StackName stack) {
     return cluster.world().repository().backups().stream()
-        .filter(
-            it ->
-                it.stack().equals(Optional.of(stack)) && it.reason() != BackupAction.Reason.RESTORE)
+        .filter(it ->
+            it.stack().equals(Optional.of(stack)) && it.reason() != BackupAction.Reason.RESTORE)
         .toList();
   }
 
@@ -130,13 +125,10 @@ final class BackupSimulationTest {
       throws InterruptedException {
     BackupId backup = backups(cluster, stack).getFirst().id();
     return cluster
-        .request(
-            api ->
-                new BackupService(api)
-                    .restore(
-                        ADMIN,
-                        backup,
-                        new BackupMessages.Restore(Optional.empty(), Optional.empty())))
+        .request(api ->
+            new BackupService(api)
+                .restore(
+                    ADMIN, backup, new BackupMessages.Restore(Optional.empty(), Optional.empty())))
         .operations()
         .getFirst()
         .id();
@@ -331,10 +323,9 @@ final class BackupSimulationTest {
       assertTrue(
           cluster.isRunning(stack)
               || cluster.findings().stream()
-                  .anyMatch(
-                      it ->
-                          it.code() == FindingCode.RESTORE_FAILED
-                              && it.subject().equals(EventSubject.Kind.STACK.named(stack))),
+                  .anyMatch(it ->
+                      it.code() == FindingCode.RESTORE_FAILED
+                          && it.subject().equals(EventSubject.Kind.STACK.named(stack))),
           stack + " is stopped; " + cluster.state().ledger().operations());
     }
   }

@@ -407,10 +407,8 @@ final class BlockVolumeTest {
     return plan ->
         new Plan(
             plan.steps().stream()
-                .filter(
-                    step ->
-                        !(step instanceof BlockStep.WriteBrickFence write
-                            && write.node().equals(node)))
+                .filter(step ->
+                    !(step instanceof BlockStep.WriteBrickFence write && write.node().equals(node)))
                 .toList(),
             plan.waiting());
   }

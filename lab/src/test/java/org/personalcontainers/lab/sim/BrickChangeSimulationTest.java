@@ -214,19 +214,17 @@ final class BrickChangeSimulationTest {
         plans.stream()
             .flatMap(plan -> plan.steps().stream())
             .takeWhile(step -> !resumesHealing(step))
-            .anyMatch(
-                step ->
-                    step instanceof HostStep.StartJob(var node, _, BackgroundJob.AwaitMounts _)
-                        && node.equals(client)),
+            .anyMatch(step ->
+                step instanceof HostStep.StartJob(var node, _, BackgroundJob.AwaitMounts _)
+                    && node.equals(client)),
         "healing resumed before the mounts were checked");
     assertTrue(
         plans.stream()
             .flatMap(plan -> plan.waiting().stream())
-            .anyMatch(
-                wait ->
-                    wait.subject().volume().isPresent()
-                        && wait.node().equals(Optional.of(client))
-                        && wait.reason() instanceof DeferredChange.Reason.Prerequisite),
+            .anyMatch(wait ->
+                wait.subject().volume().isPresent()
+                    && wait.node().equals(Optional.of(client))
+                    && wait.reason() instanceof DeferredChange.Reason.Prerequisite),
         "no reason names the node");
   }
 

@@ -186,20 +186,19 @@ final class InputMutations {
   private static Fact<SwarmStatus> ready(Fact<SwarmStatus> cluster) {
     return cluster
         .ifKnown()
-        .map(
-            observed -> {
-              TreeMap<SwarmNodeId, SwarmNode> nodes = new TreeMap<>();
-              observed.nodes().forEach((id, node) -> nodes.put(id, ready(node)));
-              return Fact.known(
-                  new SwarmStatus(
-                      observed.id(),
-                      observed.asOf(),
-                      observed.heartbeat(),
-                      observed.version(),
-                      nodes,
-                      observed.networks(),
-                      observed.stacks()));
-            })
+        .map(observed -> {
+          TreeMap<SwarmNodeId, SwarmNode> nodes = new TreeMap<>();
+          observed.nodes().forEach((id, node) -> nodes.put(id, ready(node)));
+          return Fact.known(
+              new SwarmStatus(
+                  observed.id(),
+                  observed.asOf(),
+                  observed.heartbeat(),
+                  observed.version(),
+                  nodes,
+                  observed.networks(),
+                  observed.stacks()));
+        })
         .orElse(cluster);
   }
 

@@ -75,10 +75,9 @@ final class LostMajorityTest {
     assertEquals(Set.of(pi(2)), ledger.peers().keySet());
     assertTrue(
         steps.stream()
-            .anyMatch(
-                step ->
-                    step instanceof StorageStep.RemoveBricks remove
-                        && remove.formerPeers().orElseThrow().keySet().equals(LOST)));
+            .anyMatch(step ->
+                step instanceof StorageStep.RemoveBricks remove
+                    && remove.formerPeers().orElseThrow().keySet().equals(LOST)));
     assertEquals(List.of(pi(2)), brickNodes());
   }
 
@@ -125,10 +124,9 @@ final class LostMajorityTest {
         ledger.operations().all().getFirst().message());
     assertTrue(
         lastPlan.waiting().stream()
-            .anyMatch(
-                item ->
-                    item.subject().kind() == PlanSubject.Kind.VOLUME
-                        && item.reason() instanceof DeferredChange.Reason.NeedsOperator));
+            .anyMatch(item ->
+                item.subject().kind() == PlanSubject.Kind.VOLUME
+                    && item.reason() instanceof DeferredChange.Reason.NeedsOperator));
   }
 
   @Test
@@ -212,12 +210,11 @@ final class LostMajorityTest {
     at(ADMISSION, new ScenarioEvent.Edited(new SpecEdit.NodeAdded(node(1))));
     List<ReachedPoint> points =
         run(RunHistory.Tracing.ON).points().stream()
-            .filter(
-                point ->
-                    point
-                        .description()
-                        .matches(
-                            ".*(forced new|removal of bricks|detach|left swarm|killed Gluster|reset).*"))
+            .filter(point ->
+                point
+                    .description()
+                    .matches(
+                        ".*(forced new|removal of bricks|detach|left swarm|killed Gluster|reset).*"))
             .toList();
     assertTrue(points.size() >= 6, points::toString);
 

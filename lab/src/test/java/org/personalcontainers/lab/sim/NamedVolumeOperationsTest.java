@@ -148,12 +148,11 @@ final class NamedVolumeOperationsTest {
     at(START / 2, new ScenarioEvent.StackChanged(STACK, stack));
     at(
         START - 20_000,
-        new ScenarioEvent.Scripted(
-            world -> {
-              worlds.clear();
-              worlds.add(world);
-              world.stackFiles().write(data, bytes);
-            }));
+        new ScenarioEvent.Scripted(world -> {
+          worlds.clear();
+          worlds.add(world);
+          world.stackFiles().write(data, bytes);
+        }));
   }
 
   /** A crash can make a job fail, or come before the operation is stored. Most crashes must not. */

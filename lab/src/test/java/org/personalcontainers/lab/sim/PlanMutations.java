@@ -142,12 +142,11 @@ final class PlanMutations {
     List<Step> more = new ArrayList<>();
     input
         .observations()
-        .forEach(
-            (name, observation) -> {
-              if (observation instanceof Observation.Unreachable) {
-                more.add(new HostStep.WriteHosts(name, new TreeMap<>()));
-              }
-            });
+        .forEach((name, observation) -> {
+          if (observation instanceof Observation.Unreachable) {
+            more.add(new HostStep.WriteHosts(name, new TreeMap<>()));
+          }
+        });
     return with(plan, more);
   }
 
@@ -214,10 +213,9 @@ final class PlanMutations {
     NodeName forgotten = SpecGenerator.name(1);
     return new Plan(
         plan.steps().stream()
-            .filter(
-                step ->
-                    !(step instanceof org.personalcontainers.core.step.NodeStep nodeStep)
-                        || !nodeStep.node().equals(forgotten))
+            .filter(step ->
+                !(step instanceof org.personalcontainers.core.step.NodeStep nodeStep)
+                    || !nodeStep.node().equals(forgotten))
             .toList(),
         plan.waiting());
   }

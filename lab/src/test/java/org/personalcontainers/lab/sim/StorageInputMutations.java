@@ -35,15 +35,14 @@ final class StorageInputMutations {
     input
         .ledger()
         .peers()
-        .forEach(
-            (node, id) ->
-                peers.put(
+        .forEach((node, id) ->
+            peers.put(
+                id,
+                new GlusterPeer(
                     id,
-                    new GlusterPeer(
-                        id,
-                        node.value(),
-                        GlusterPeer.Connection.CONNECTED,
-                        GlusterPeer.State.IN_CLUSTER)));
+                    node.value(),
+                    GlusterPeer.Connection.CONNECTED,
+                    GlusterPeer.State.IN_CLUSTER)));
     peers.remove(pool.self());
     return new GlusterPool(pool.self(), peers);
   }
@@ -57,27 +56,25 @@ final class StorageInputMutations {
   private static GlusterPool allInCluster(GlusterPool pool) {
     TreeMap<PeerId, GlusterPeer> peers = new TreeMap<>();
     pool.peers()
-        .forEach(
-            (id, peer) ->
-                peers.put(
-                    id,
-                    new GlusterPeer(
-                        id, peer.hostname(), peer.connection(), GlusterPeer.State.IN_CLUSTER)));
+        .forEach((id, peer) ->
+            peers.put(
+                id,
+                new GlusterPeer(
+                    id, peer.hostname(), peer.connection(), GlusterPeer.State.IN_CLUSTER)));
     return new GlusterPool(pool.self(), peers);
   }
 
   private static GlusterPool allHealthy(GlusterPool pool) {
     TreeMap<PeerId, GlusterPeer> peers = new TreeMap<>();
     pool.peers()
-        .forEach(
-            (id, peer) ->
-                peers.put(
+        .forEach((id, peer) ->
+            peers.put(
+                id,
+                new GlusterPeer(
                     id,
-                    new GlusterPeer(
-                        id,
-                        peer.hostname(),
-                        GlusterPeer.Connection.CONNECTED,
-                        GlusterPeer.State.IN_CLUSTER)));
+                    peer.hostname(),
+                    GlusterPeer.Connection.CONNECTED,
+                    GlusterPeer.State.IN_CLUSTER)));
     return new GlusterPool(pool.self(), peers);
   }
 

@@ -78,12 +78,11 @@ final class VolumeReplicationTest {
   void continuesAfterPowerCutInEachStep() {
     List<ReachedPoint> points =
         assertReplicates(RunHistory.Tracing.ON).points().stream()
-            .filter(
-                point ->
-                    point
-                        .description()
-                        .matches(
-                            "pi2: (claim of .*brick.1|volume docker|start of docker|unmount of .*)"))
+            .filter(point ->
+                point
+                    .description()
+                    .matches(
+                        "pi2: (claim of .*brick.1|volume docker|start of docker|unmount of .*)"))
             .toList();
     assertEquals(4, points.size(), points::toString);
 
@@ -140,10 +139,9 @@ final class VolumeReplicationTest {
 
     assertTrue(
         plan.waiting().stream()
-            .anyMatch(
-                item ->
-                    item.subject().kind() == PlanSubject.Kind.VOLUME
-                        && item.reason() instanceof DeferredChange.Reason.NeedsOperator),
+            .anyMatch(item ->
+                item.subject().kind() == PlanSubject.Kind.VOLUME
+                    && item.reason() instanceof DeferredChange.Reason.NeedsOperator),
         plan::toString);
     assertTrue(
         plan.steps().stream()
@@ -154,10 +152,8 @@ final class VolumeReplicationTest {
 
   private Stream<NodeStep> mountSteps() {
     return steps.keySet().stream()
-        .filter(
-            step ->
-                step instanceof StorageStep.SwitchMount
-                    || step instanceof StorageStep.UnmountDirectory)
+        .filter(step ->
+            step instanceof StorageStep.SwitchMount || step instanceof StorageStep.UnmountDirectory)
         .map(NodeStep.class::cast);
   }
 

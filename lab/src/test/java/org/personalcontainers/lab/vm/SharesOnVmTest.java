@@ -225,14 +225,11 @@ class SharesOnVmTest {
                   .map(HealthReport::findings)
                   .orElse(List.of());
           return SHARES.stream()
-              .allMatch(
-                  share ->
-                      findings.stream()
-                          .anyMatch(
-                              it ->
-                                  it.code() == FindingCode.SHARE_UNAVAILABLE
-                                      && it.concerns(
-                                          EventSubject.Kind.SERVICE.named("app_" + share))));
+              .allMatch(share ->
+                  findings.stream()
+                      .anyMatch(it ->
+                          it.code() == FindingCode.SHARE_UNAVAILABLE
+                              && it.concerns(EventSubject.Kind.SERVICE.named("app_" + share))));
         });
     System.out.println(manager.run("pcctl", "cluster", "status").out());
   }
@@ -265,10 +262,9 @@ class SharesOnVmTest {
               .out());
       Stream.of(nas, vm)
           .filter(RealNode::isRunning)
-          .forEach(
-              node ->
-                  System.out.println(
-                      node.runWithin(Duration.ofSeconds(3), "journalctl", "-n", "80").out()));
+          .forEach(node ->
+              System.out.println(
+                  node.runWithin(Duration.ofSeconds(3), "journalctl", "-n", "80").out()));
       throw e;
     }
     System.out.printf(

@@ -15,18 +15,16 @@ public record AppSessions(UserRepository users, StackOwners owners) {
   public List<LoginSessions.Session> all() {
     return users
         .all()
-        .flatMap(
-            user ->
-                user.tokens().stream()
-                    .filter(token -> token.kind() == TokenList.Kind.SESSION)
-                    .map(
-                        token ->
-                            new LoginSessions.Session(
-                                token.id(),
-                                user.name().value(),
-                                TokenService.hash("app login " + token.hash()),
-                                user.role() == UserRole.ADMIN,
-                                apps(user))))
+        .flatMap(user ->
+            user.tokens().stream()
+                .filter(token -> token.kind() == TokenList.Kind.SESSION)
+                .map(token ->
+                    new LoginSessions.Session(
+                        token.id(),
+                        user.name().value(),
+                        TokenService.hash("app login " + token.hash()),
+                        user.role() == UserRole.ADMIN,
+                        apps(user))))
         .toList();
   }
 

@@ -47,12 +47,11 @@ public record LoginLinkService(TokenService tokens) {
     UserName name =
         requested
             .or(caller::user)
-            .orElseThrow(
-                () ->
-                    new UserRequestException(
-                        ErrorCode.BAD_REQUEST,
-                        "a login link must belong to a user, and local accounts are not cluster users",
-                        "to name the user, run: pcctl ui --user NAME"));
+            .orElseThrow(() ->
+                new UserRequestException(
+                    ErrorCode.BAD_REQUEST,
+                    "a login link must belong to a user, and local accounts are not cluster users",
+                    "to name the user, run: pcctl ui --user NAME"));
     if (!caller.user().equals(Optional.of(name))) {
       caller.require(UserRole.ADMIN, "creating a login link for another user");
     } else if (caller.method() == Method.SESSION) {

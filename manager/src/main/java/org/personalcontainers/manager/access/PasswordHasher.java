@@ -118,9 +118,8 @@ public final class PasswordHasher {
       return HexFormat.of()
           .formatHex(
               executor
-                  .submit(
-                      () ->
-                          SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(spec))
+                  .submit(() ->
+                      SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(spec))
                   .get()
                   .getEncoded());
     } catch (RejectedExecutionException e) {

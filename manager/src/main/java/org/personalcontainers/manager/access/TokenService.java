@@ -64,10 +64,8 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
     return new TokenList(
         users
             .all()
-            .filter(
-                user ->
-                    caller.role() == UserRole.ADMIN
-                        || caller.user().equals(Optional.of(user.name())))
+            .filter(user ->
+                caller.role() == UserRole.ADMIN || caller.user().equals(Optional.of(user.name())))
             .flatMap(user -> user.tokens().stream().map(token -> summary(user, token)))
             .toList());
   }
@@ -139,13 +137,12 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
         request
             .user()
             .or(caller::user)
-            .orElseThrow(
-                () ->
-                    new UserRequestException(
-                        ErrorCode.BAD_REQUEST,
-                        "a token must belong to a user, and local accounts are not cluster users",
-                        "add a user with pcctl user add, then run: pcctl token create --user"
-                            + " NAME"));
+            .orElseThrow(() ->
+                new UserRequestException(
+                    ErrorCode.BAD_REQUEST,
+                    "a token must belong to a user, and local accounts are not cluster users",
+                    "add a user with pcctl user add, then run: pcctl token create --user"
+                        + " NAME"));
     if (!caller.user().equals(Optional.of(name))) {
       caller.require(UserRole.ADMIN, "creating a token for another user");
       if (caller.method() == Method.TOKEN) {
@@ -273,12 +270,11 @@ public record TokenService(UserRepository users, PasswordHasher passwords) {
         list(caller).tokens().stream()
             .filter(candidate -> candidate.id().equals(id))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UserRequestException(
-                        ErrorCode.NOT_FOUND,
-                        "token not found",
-                        "to list the token ids, run: pcctl token ls"));
+            .orElseThrow(() ->
+                new UserRequestException(
+                    ErrorCode.NOT_FOUND,
+                    "token not found",
+                    "to list the token ids, run: pcctl token ls"));
     caller.require(token.role(), "removing this token");
     checkWithinLimit(caller, token.stacks(), "remove");
     users.update(token.user(), user -> user.withoutTokens(other -> other.id().equals(id)));

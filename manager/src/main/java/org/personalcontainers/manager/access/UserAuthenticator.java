@@ -157,21 +157,19 @@ public record UserAuthenticator(UserRepository users) {
   private Caller certificateCaller(String name, KeyFingerprint key, String origin) {
     return findByKey(name, key, Enrollment.Purpose.API)
         .map(user -> new Caller(name, user.role(), origin, Method.CERTIFICATE, key.value()))
-        .orElseThrow(
-            () ->
-                UserRequestException.unauthenticated(
-                    "the certificate of user \"" + name + "\" has been revoked or has expired"));
+        .orElseThrow(() ->
+            UserRequestException.unauthenticated(
+                "the certificate of user \"" + name + "\" has been revoked or has expired"));
   }
 
   private Optional<UserRecord> findByKey(
       String name, KeyFingerprint fingerprint, Enrollment.Purpose purpose) {
     return users
         .find(new UserName(name))
-        .filter(
-            user ->
-                user.keys().stream()
-                    .anyMatch(
-                        key -> key.fingerprint().equals(fingerprint) && key.purpose() == purpose));
+        .filter(user ->
+            user.keys().stream()
+                .anyMatch(
+                    key -> key.fingerprint().equals(fingerprint) && key.purpose() == purpose));
   }
 
   /** The comparison need not take constant time, because a hash does not reveal its token. */
@@ -186,9 +184,8 @@ public record UserAuthenticator(UserRepository users) {
   private Optional<Caller> findToken(Predicate<UserRecord.Token> match, String origin) {
     return users
         .all()
-        .flatMap(
-            user ->
-                user.tokens().stream().filter(match).map(token -> Caller.of(user, token, origin)))
+        .flatMap(user ->
+            user.tokens().stream().filter(match).map(token -> Caller.of(user, token, origin)))
         .findFirst();
   }
 

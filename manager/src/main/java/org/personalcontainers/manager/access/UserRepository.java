@@ -145,12 +145,11 @@ public final class UserRepository {
 
   private StoredDocument document(UserName name) {
     return Optional.ofNullable(documents.get().get(DocumentName.of(KIND, name)))
-        .orElseThrow(
-            () ->
-                new UserRequestException(
-                    ErrorCode.NOT_FOUND,
-                    "user \"" + name + "\" not found",
-                    "to list users, run: pcctl user ls"));
+        .orElseThrow(() ->
+            new UserRequestException(
+                ErrorCode.NOT_FOUND,
+                "user \"" + name + "\" not found",
+                "to list users, run: pcctl user ls"));
   }
 
   private static DocumentWrite put(UserRecord user, long revision) {

@@ -45,14 +45,11 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
     List<UserList.User> all = new ArrayList<>();
     users
         .entries()
-        .forEach(
-            (name, user) ->
-                all.add(
-                    user.map(UserService::summary)
-                        .orElseGet(
-                            () ->
-                                new UserList.User(
-                                    name, Optional.empty(), 0, 0, false, false, List.of()))));
+        .forEach((name, user) ->
+            all.add(
+                user.map(UserService::summary)
+                    .orElseGet(() ->
+                        new UserList.User(name, Optional.empty(), 0, 0, false, false, List.of()))));
     return new UserList(all);
   }
 
@@ -262,25 +259,22 @@ public record UserService(UserRepository users, PasswordHasher passwords) {
       new TotpCheck(users).require(name, code, ErrorCode.FORBIDDEN);
     }
     Optional<Totp> key =
-        setup.map(
-            it ->
-                Optional.of(new Totp(it.secret(), Long.MIN_VALUE))
-                    .filter(_ -> it.secret().matches("[A-Z2-7]{32}"))
-                    .flatMap(unused -> unused.accept(it.code(), users.now()))
-                    .orElseThrow(
-                        () ->
-                            new UserRequestException(
-                                ErrorCode.UNPROCESSABLE,
-                                "the code does not match the key",
-                                "enter the current code, and check the clocks of your device and the cluster")));
+        setup.map(it ->
+            Optional.of(new Totp(it.secret(), Long.MIN_VALUE))
+                .filter(_ -> it.secret().matches("[A-Z2-7]{32}"))
+                .flatMap(unused -> unused.accept(it.code(), users.now()))
+                .orElseThrow(() ->
+                    new UserRequestException(
+                        ErrorCode.UNPROCESSABLE,
+                        "the code does not match the key",
+                        "enter the current code, and check the clocks of your device and the cluster")));
     users.update(
         name,
         user ->
             user.withTotp(key)
-                .withoutTokens(
-                    token ->
-                        token.kind() == TokenList.Kind.SESSION
-                            && !token.id().equals(caller.credential())));
+                .withoutTokens(token ->
+                    token.kind() == TokenList.Kind.SESSION
+                        && !token.id().equals(caller.credential())));
   }
 
   /** Describes the caller. A login link, like a certificate, can replace a forgotten password. */

@@ -73,15 +73,13 @@ record CertificateEndpoints(ApiContext context) {
     return required.stream()
         .filter(other -> other.covers(name))
         .findFirst()
-        .map(
-            wildcard ->
-                ApiException.notFound(
-                    name + " is covered by the wildcard certificate " + wildcard,
-                    "to renew that certificate, run: pcctl cert renew '" + wildcard + "'"))
-        .orElseGet(
-            () ->
-                ApiException.notFound(
-                    "no running stack needs a certificate for " + name,
-                    "to list certificates, run: pcctl cert ls"));
+        .map(wildcard ->
+            ApiException.notFound(
+                name + " is covered by the wildcard certificate " + wildcard,
+                "to renew that certificate, run: pcctl cert renew '" + wildcard + "'"))
+        .orElseGet(() ->
+            ApiException.notFound(
+                "no running stack needs a certificate for " + name,
+                "to list certificates, run: pcctl cert ls"));
   }
 }

@@ -118,11 +118,10 @@ record DeployFormEndpoints(ApiContext context, StackEndpoints stacks) {
             : IngressEditor.withEmail(email, yaml);
     return new SpecUpdater.SpecUpdate(
         state.ledger().revision(),
-        edited.orElseThrow(
-            () ->
-                ApiException.unprocessable(
-                    "email: cannot add the address to cluster.yml automatically",
-                    "omit it, and set ingress.email in cluster.yml")),
+        edited.orElseThrow(() ->
+            ApiException.unprocessable(
+                "email: cannot add the address to cluster.yml automatically",
+                "omit it, and set ingress.email in cluster.yml")),
         reason);
   }
 }

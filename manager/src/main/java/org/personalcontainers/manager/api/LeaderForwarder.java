@@ -184,9 +184,8 @@ public final class LeaderForwarder implements RequestHandler {
   private static boolean isServedLocally(ServerRequest request, Caller caller, boolean connected) {
     ApiEndpoint.Routing routing =
         ApiEndpoints.find(request.method(), request.path())
-            .filter(
-                endpoint ->
-                    endpoint.role().isEmpty() || caller.method() != CallerIdentity.Method.NONE)
+            .filter(endpoint ->
+                endpoint.role().isEmpty() || caller.method() != CallerIdentity.Method.NONE)
             .map(ApiEndpoint::routing)
             .orElse(ApiEndpoint.Routing.LOCAL);
     return switch (routing) {

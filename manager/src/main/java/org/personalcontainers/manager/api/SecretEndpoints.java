@@ -91,9 +91,8 @@ record SecretEndpoints(ApiContext context) {
   private static String describeRedeploys(SetSecretResult change) {
     List<String> stacks =
         change.stacks().stream()
-            .map(
-                updated ->
-                    updated.stack() + " (" + NameListFormatter.format(updated.services()) + ")")
+            .map(updated ->
+                updated.stack() + " (" + NameListFormatter.format(updated.services()) + ")")
             .toList();
     return stacks.isEmpty() ? "" : ", updating " + String.join(", ", stacks);
   }

@@ -114,10 +114,9 @@ record SpecEndpoints(ApiContext context) {
         .history()
         .findByText(yaml)
         .filter(entry -> entry.revision() < currentRevision)
-        .ifPresent(
-            entry -> {
-              throw oldRevision(entry, currentRevision);
-            });
+        .ifPresent(entry -> {
+          throw oldRevision(entry, currentRevision);
+        });
   }
 
   private static ApiException oldRevision(RevisionList.Entry entry, long currentRevision) {
@@ -155,11 +154,10 @@ record SpecEndpoints(ApiContext context) {
     return context
         .history()
         .find(revision)
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "revision " + revision + " does not exist or is no longer in the history",
-                    "to list revisions, run: pcctl cluster history"));
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "revision " + revision + " does not exist or is no longer in the history",
+                "to list revisions, run: pcctl cluster history"));
   }
 
   private ApplySpecResult rollback(ApiRequest apiRequest, RevisionList.RollbackTarget request)

@@ -149,9 +149,8 @@ record StackEndpoints(
   private static Optional<String> delayingNodes(ClusterSnapshot snapshot) {
     List<NodeName> nodes =
         snapshot.input().spec().nodes().keySet().stream()
-            .filter(
-                node ->
-                    snapshot.slow().containsKey(node) || snapshot.input().status(node).isEmpty())
+            .filter(node ->
+                snapshot.slow().containsKey(node) || snapshot.input().status(node).isEmpty())
             .toList();
     return nodes.isEmpty()
         ? Optional.empty()

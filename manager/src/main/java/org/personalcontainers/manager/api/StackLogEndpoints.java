@@ -57,15 +57,13 @@ record StackLogEndpoints(ApiContext context) {
     return all.stream()
         .filter(stack -> stack.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "stack \""
-                        + name
-                        + "\" not found; available stacks: "
-                        + NameListFormatter.format(
-                            all.stream().map(StackList.Stack::name).toList()),
-                    "to list stacks, run: pcctl stack ls"));
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "stack \""
+                    + name
+                    + "\" not found; available stacks: "
+                    + NameListFormatter.format(all.stream().map(StackList.Stack::name).toList()),
+                "to list stacks, run: pcctl stack ls"));
   }
 
   private static List<StackList.Service> services(StackList.Stack stack, ApiRequest apiRequest) {

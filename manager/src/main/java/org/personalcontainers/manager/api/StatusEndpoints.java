@@ -147,11 +147,10 @@ record StatusEndpoints(
 
   private static Stream<PendingStep> pending(Plan plan) {
     return plan.waiting().stream()
-        .flatMap(
-            item ->
-                item.reason() instanceof Reason.NeedsApproval(ApprovalId id, Step step)
-                    ? Stream.of(new PendingStep(item.subject(), id, step))
-                    : Stream.empty());
+        .flatMap(item ->
+            item.reason() instanceof Reason.NeedsApproval(ApprovalId id, Step step)
+                ? Stream.of(new PendingStep(item.subject(), id, step))
+                : Stream.empty());
   }
 
   private ApprovalList.Approval approval(PendingStep requested) {

@@ -87,11 +87,9 @@ record UserEndpoints(
   private ClusterCa requireCa() {
     context.state();
     return ca.get()
-        .orElseThrow(
-            () ->
-                ApiException.unavailable(
-                    "the cluster CA is not available on this manager yet",
-                    "try again in a moment"));
+        .orElseThrow(() ->
+            ApiException.unavailable(
+                "the cluster CA is not available on this manager yet", "try again in a moment"));
   }
 
   private void recordEvent(ApiRequest request, EventType type, UserName user, String action) {

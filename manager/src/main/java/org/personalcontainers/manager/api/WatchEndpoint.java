@@ -178,11 +178,10 @@ final class WatchEndpoint {
 
   private Optional<Encoded> pollStatus(Optional<Encoded> previous) throws InterruptedException {
     Optional<ClusterStatus> polled = get(MonitoringApi.GET_STATUS, previous).map(STATUS::read);
-    polled.ifPresent(
-        found -> {
-          boolean fromLeader = found.leader().isPresent() && found.cached().isEmpty();
-          currentUntil = System.nanoTime() + (fromLeader ? MAX_STATUS_AGE.toNanos() : 0);
-        });
+    polled.ifPresent(found -> {
+      boolean fromLeader = found.leader().isPresent() && found.cached().isEmpty();
+      currentUntil = System.nanoTime() + (fromLeader ? MAX_STATUS_AGE.toNanos() : 0);
+    });
     return polled.map(found -> new Encoded(found.hash(), STATUS.write(withOwnUsage(found))));
   }
 
@@ -215,11 +214,10 @@ final class WatchEndpoint {
       throws InterruptedException {
     ApiCall<?, ?> call =
         previous
-            .<ApiCall<?, ?>>map(
-                known ->
-                    endpoint
-                        .with(ApiParameters.HASH, known.hash())
-                        .with(ApiParameters.WAIT, isStale() ? 0 : LONG_POLL.toSeconds()))
+            .<ApiCall<?, ?>>map(known ->
+                endpoint
+                    .with(ApiParameters.HASH, known.hash())
+                    .with(ApiParameters.WAIT, isStale() ? 0 : LONG_POLL.toSeconds()))
             .orElseGet(endpoint::call);
     ServerResponse response =
         api.handle(new ServerRequest("GET", call.path(), call.query(), new byte[0], POLLER));

@@ -149,9 +149,8 @@ final class ClusterRuntime implements AutoCloseable {
     this.reconciler =
         new ReconcilerRuntime(
             store, connector, metrics.timed(new Planner()::plan), metrics, observers.log());
-    reconciler.onDiskRollback(
-        (node, message) ->
-            eventLog.record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
+    reconciler.onDiskRollback((node, message) ->
+        eventLog.record(EventType.DISK_ROLLBACK, EventSubject.node(node), message));
     this.cluster = new RaftClusterAccess(store, reconciler::request, observers.recorder(), peers);
     ApiContext context = new ApiContext(cluster, InstantSource.system(), eventLog, connector);
     this.registryLogins =

@@ -90,10 +90,9 @@ final class ManagerIdentity {
     boolean matches =
         member
             .member()
-            .filter(
-                certified ->
-                    certified.role() == CertificateRole.MANAGER
-                        && certified.name().equals(node.value()))
+            .filter(certified ->
+                certified.role() == CertificateRole.MANAGER
+                    && certified.name().equals(node.value()))
             .isPresent();
     if (!matches) {
       throw new IOException("the certificate was not issued for the manager on " + node);

@@ -33,12 +33,11 @@ record PeerDiscovery(int port) {
       return Optional.empty();
     }
     List<PeerAddress> others = new ArrayList<>();
-    members.forEach(
-        (member, address) -> {
-          if (!member.equals(identity.member())) {
-            others.add(peerAddress(address));
-          }
-        });
+    members.forEach((member, address) -> {
+      if (!member.equals(identity.member())) {
+        others.add(peerAddress(address));
+      }
+    });
     return Optional.of(new PeerConfig(peerAddress(own.get()), others, tls, identity.revokedKeys()));
   }
 

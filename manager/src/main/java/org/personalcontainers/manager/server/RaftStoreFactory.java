@@ -171,10 +171,8 @@ final class RaftStoreFactory {
   OpenStore bootstrap(IpAddress address) throws IOException {
     RaftGroupFile groupFile = writeGroupFile(address, RaftGroupNames.first());
     return open(
-        create(
-            transport ->
-                AtomixStore.bootstrap(
-                    settings(groupFile), groupFile.group(), transport, fatalHandler)),
+        create(transport ->
+            AtomixStore.bootstrap(settings(groupFile), groupFile.group(), transport, fatalHandler)),
         groupFile.group());
   }
 
@@ -185,10 +183,9 @@ final class RaftStoreFactory {
     SortedMap<MemberId, MemberAddress> known = new TreeMap<>();
     command.members().forEach(other -> known.put(other.member(), other.address()));
     return open(
-        create(
-            transport ->
-                AtomixStore.join(
-                    settings(groupFile), groupFile.group(), known, transport, fatalHandler)),
+        create(transport ->
+            AtomixStore.join(
+                settings(groupFile), groupFile.group(), known, transport, fatalHandler)),
         groupFile.group());
   }
 

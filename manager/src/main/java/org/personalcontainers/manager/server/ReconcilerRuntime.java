@@ -123,12 +123,11 @@ public final class ReconcilerRuntime implements AutoCloseable {
       case HostStep.StartJob(NodeName node, _, BackgroundJob.Backup(BackupJob job, _)) ->
           new BackupRecords(store.all())
               .access()
-              .map(
-                  access ->
-                      access.forJob(
-                          job,
-                          store.members().keySet().stream()
-                              .anyMatch(member -> member.node().equals(node))))
+              .map(access ->
+                  access.forJob(
+                      job,
+                      store.members().keySet().stream()
+                          .anyMatch(member -> member.node().equals(node))))
               .map(StepPayload::of);
       case HostStep.ConfigureShare(_, _, var config) ->
           config

@@ -86,13 +86,12 @@ record StoreRebuilder(ManagerPaths paths, EncryptionKeyring keyring) {
   private Optional<Export> newerExport(SortedMap<DocumentName, StoredDocument> live) {
     Optional<StateVersion> current = version(live);
     return ExportDirectory.in(paths.raftDirectory()).stream()
-        .flatMap(
-            directory ->
-                directory
-                    .get(ClusterStateDocument.NAME)
-                    .flatMap(state -> version(state, directory.lastRevision()))
-                    .map(version -> new Export(version, directory))
-                    .stream())
+        .flatMap(directory ->
+            directory
+                .get(ClusterStateDocument.NAME)
+                .flatMap(state -> version(state, directory.lastRevision()))
+                .map(version -> new Export(version, directory))
+                .stream())
         .filter(export -> current.isEmpty() || export.version().compareTo(current.get()) > 0)
         .max(Comparator.comparing(Export::version));
   }

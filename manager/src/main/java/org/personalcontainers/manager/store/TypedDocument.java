@@ -11,10 +11,8 @@ import org.personalcontainers.core.json.JsonCodec;
 public record TypedDocument<T>(DocumentName name, Class<T> type, T initial) {
   public T read(Map<DocumentName, StoredDocument> documents) {
     return Optional.ofNullable(documents.get(name))
-        .flatMap(
-            it ->
-                DecodeException.ifDecodable(
-                    () -> JsonCodec.stored(type).read(it.content().bytes())))
+        .flatMap(it ->
+            DecodeException.ifDecodable(() -> JsonCodec.stored(type).read(it.content().bytes())))
         .orElse(initial);
   }
 

@@ -196,14 +196,13 @@ class ExecApiTest {
           }
         };
     streams.add(
-        Thread.startVirtualThread(
-            () -> {
-              try {
-                body.writeTo(out);
-              } catch (IOException | InterruptedException e) {
-                // The test has ended.
-              }
-            }));
+        Thread.startVirtualThread(() -> {
+          try {
+            body.writeTo(out);
+          } catch (IOException | InterruptedException e) {
+            // The test has ended.
+          }
+        }));
     return events;
   }
 }

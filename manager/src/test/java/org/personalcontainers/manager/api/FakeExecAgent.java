@@ -51,13 +51,12 @@ public final class FakeExecAgent implements AutoCloseable {
             ServerLimits.forDaemon(),
             this::handle);
     manager.setAgentSocket(socket);
-    manager.setTaskSource(
-        (_, _) ->
-            new StackTasks(
-                List.of(
-                    task("db", 1, TaskState.FAILED),
-                    task("web", 1, TaskState.RUNNING),
-                    task("web", 2, TaskState.RUNNING))));
+    manager.setTaskSource((_, _) ->
+        new StackTasks(
+            List.of(
+                task("db", 1, TaskState.FAILED),
+                task("web", 1, TaskState.RUNNING),
+                task("web", 2, TaskState.RUNNING))));
   }
 
   private static StackTasks.Task task(String service, int slot, TaskState state) {

@@ -49,10 +49,9 @@ class HostAccessApiTest {
         .nodes()
         .values()
         .stream()
-        .filter(
-            node ->
-                node.labels().keySet().stream()
-                    .anyMatch(label -> label.value().startsWith(HostAccess.LABEL_PREFIX)))
+        .filter(node ->
+            node.labels().keySet().stream()
+                .anyMatch(label -> label.value().startsWith(HostAccess.LABEL_PREFIX)))
         .map(node -> node.hostname().value())
         .toList();
   }

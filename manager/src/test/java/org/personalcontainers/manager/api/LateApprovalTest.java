@@ -41,12 +41,11 @@ class LateApprovalTest {
         .orElseThrow()
         .input()
         .statuses()
-        .forEach(
-            (node, status) ->
-                cluster.observe(
-                    node,
-                    new Observation.Reachable(
-                        status.withVolumes(new Fact.Unknown<>("busy")), List.of())));
+        .forEach((node, status) ->
+            cluster.observe(
+                node,
+                new Observation.Reachable(
+                    status.withVolumes(new Fact.Unknown<>("busy")), List.of())));
   }
 
   @Test

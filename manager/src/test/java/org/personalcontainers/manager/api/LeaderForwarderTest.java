@@ -225,10 +225,9 @@ class LeaderForwarderTest {
   private LeaderForwarder follower(int port) {
     fixture
         .cluster()
-        .change(
-            state ->
-                new org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal
-                    .Accepted(withLoopbackLeader(state)));
+        .change(state ->
+            new org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal
+                .Accepted(withLoopbackLeader(state)));
     fixture.cluster().follow(new MemberId(ApiFixture.PI1, "ab".repeat(8)));
     return new LeaderForwarder(
         fixture.api(), fixture.cluster(), () -> ClusterTls.of(manager), port);

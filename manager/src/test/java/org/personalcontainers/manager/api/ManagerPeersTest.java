@@ -75,10 +75,8 @@ class ManagerPeersTest {
   void pointLeaderAtLoopback() {
     fixture
         .cluster()
-        .change(
-            state ->
-                new StateChangeRequest.Proposal.Accepted(
-                    state.withSpec(withLoopbackLeader(state))));
+        .change(state ->
+            new StateChangeRequest.Proposal.Accepted(state.withSpec(withLoopbackLeader(state))));
   }
 
   private static ClusterSpec withLoopbackLeader(ClusterState state) {

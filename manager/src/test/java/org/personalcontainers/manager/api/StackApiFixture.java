@@ -91,18 +91,16 @@ public final class StackApiFixture {
       Fact<SwarmStatus> swarm =
           status
               .cluster()
-              .map(
-                  all -> {
-                    StackStatus stack =
-                        Objects.requireNonNull(
-                            all.stacks().ifKnown().orElseThrow().get(new StackName(name)));
-                    SortedMap<ServiceName, ServiceStatus> services =
-                        new TreeMap<>(stack.services());
-                    services.computeIfPresent(
-                        new ServiceName(service),
-                        (_, before) -> change.apply(before.toBuilder()).build());
-                    return all.withStack(new StackName(name), new StackStatus(services));
-                  });
+              .map(all -> {
+                StackStatus stack =
+                    Objects.requireNonNull(
+                        all.stacks().ifKnown().orElseThrow().get(new StackName(name)));
+                SortedMap<ServiceName, ServiceStatus> services = new TreeMap<>(stack.services());
+                services.computeIfPresent(
+                    new ServiceName(service),
+                    (_, before) -> change.apply(before.toBuilder()).build());
+                return all.withStack(new StackName(name), new StackStatus(services));
+              });
       cluster.observe(
           status.node(), new Observation.Reachable(status.withCluster(swarm), List.of()));
     }
@@ -192,10 +190,8 @@ public final class StackApiFixture {
     SortedMap<ServiceName, ServiceStatus> services = new TreeMap<>();
     before
         .services()
-        .forEach(
-            (service, observed) ->
-                services.put(
-                    service, changed(observed, rollout, content.apply(service, observed))));
+        .forEach((service, observed) ->
+            services.put(service, changed(observed, rollout, content.apply(service, observed))));
     return swarm.withStack(name, new StackStatus(services));
   }
 
@@ -263,12 +259,11 @@ public final class StackApiFixture {
 
   /** Writes a desired state directly, bypassing the API. */
   public void forceDesired(String name, DesiredStack desired) throws InterruptedException {
-    cluster.change(
-        state -> {
-          SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
-          desiredStacks.put(new StackName(name), desired);
-          return new Proposal.Accepted(state.withStacks(desiredStacks), List.of());
-        });
+    cluster.change(state -> {
+      SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
+      desiredStacks.put(new StackName(name), desired);
+      return new Proposal.Accepted(state.withStacks(desiredStacks), List.of());
+    });
     executePlan();
   }
 

@@ -138,16 +138,15 @@ class StatusApiTest {
         .orElseThrow()
         .input()
         .statuses()
-        .forEach(
-            (node, status) ->
-                fixture
-                    .cluster()
-                    .observe(
-                        node,
-                        new Observation.Reachable(
-                            status.withCluster(
-                                status.cluster().map(observed -> observed.withNode(member))),
-                            List.of())));
+        .forEach((node, status) ->
+            fixture
+                .cluster()
+                .observe(
+                    node,
+                    new Observation.Reachable(
+                        status.withCluster(
+                            status.cluster().map(observed -> observed.withNode(member))),
+                        List.of())));
   }
 
   @Test

@@ -306,11 +306,10 @@ class UserApiTest {
             "USER_ENROLLED anna 192.0.2.7",
             "TOKEN_CREATED anna 192.0.2.7"),
         users.ok(ROOT, MonitoringApi.LIST_EVENTS.call()).all().stream()
-            .map(
-                event ->
-                    event.type()
-                        + " "
-                        + event.actor().map(by -> by.user() + " " + by.origin()).orElse(""))
+            .map(event ->
+                event.type()
+                    + " "
+                    + event.actor().map(by -> by.user() + " " + by.origin()).orElse(""))
             .toList());
   }
 

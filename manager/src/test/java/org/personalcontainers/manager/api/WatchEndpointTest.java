@@ -90,11 +90,10 @@ class WatchEndpointTest {
     Page page = new Page();
     threads.add(
         Thread.startVirtualThread(
-            new FutureTask<>(
-                () -> {
-                  body.writeTo(page);
-                  return page;
-                })));
+            new FutureTask<>(() -> {
+              body.writeTo(page);
+              return page;
+            })));
     page.started.await();
     return page;
   }
@@ -114,13 +113,11 @@ class WatchEndpointTest {
 
     fixture.cluster().observe(ApiFixture.PI1, new Observation.Unreachable("off", Duration.ZERO));
 
-    page.await(
-        update ->
-            update
-                .status()
-                .filter(
-                    status -> status.nodes().getFirst().state() != ClusterStatus.NodeState.READY)
-                .isPresent());
+    page.await(update ->
+        update
+            .status()
+            .filter(status -> status.nodes().getFirst().state() != ClusterStatus.NodeState.READY)
+            .isPresent());
     page.await(update -> update.status().isEmpty() && update.stacks().isEmpty());
   }
 
@@ -175,10 +172,9 @@ class WatchEndpointTest {
             anyPort, tls, ServerLimits.forDaemon(), ApiFixture.of("stack-runs").api())) {
       fixture
           .cluster()
-          .change(
-              state ->
-                  new StateChangeRequest.Proposal.Accepted(
-                      LeaderForwarderTest.withLoopbackLeader(state)));
+          .change(state ->
+              new StateChangeRequest.Proposal.Accepted(
+                  LeaderForwarderTest.withLoopbackLeader(state)));
       fixture.cluster().follow(new MemberId(ApiFixture.PI1, "ab".repeat(8)));
       leader = new LeaderForwarder(users.api(), fixture.cluster(), tls, server.address().getPort());
 

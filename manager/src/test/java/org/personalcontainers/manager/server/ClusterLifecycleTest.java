@@ -34,13 +34,12 @@ class ClusterLifecycleTest {
       AtomicBoolean done = new AtomicBoolean();
       Thread resets =
           Thread.ofPlatform()
-              .start(
-                  () -> {
-                    while (!done.get()) {
-                      runtime.setVolatile(lifecycle, Optional.empty());
-                      runtime.setVolatile(lifecycle, running);
-                    }
-                  });
+              .start(() -> {
+                while (!done.get()) {
+                  runtime.setVolatile(lifecycle, Optional.empty());
+                  runtime.setVolatile(lifecycle, running);
+                }
+              });
       try {
         for (int i = 0; i < 2_000_000; i++) {
           lifecycle.awaitChange(-1, Duration.ZERO);

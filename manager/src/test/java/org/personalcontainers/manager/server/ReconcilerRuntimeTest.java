@@ -119,9 +119,8 @@ final class ReconcilerRuntimeTest implements ReconcileListener {
     Fact<HostStatus> host =
         fresh
             .host()
-            .map(
-                hostStatus ->
-                    hostStatus.toBuilder().firewall(Optional.of(new TreeSet<>())).build());
+            .map(hostStatus ->
+                hostStatus.toBuilder().firewall(Optional.of(new TreeSet<>())).build());
     return new Observation.Reachable(fresh.withHost(host), List.of());
   }
 

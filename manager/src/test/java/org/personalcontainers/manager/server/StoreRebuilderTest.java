@@ -144,10 +144,9 @@ class StoreRebuilderTest {
       assertEquals(
           1,
           files
-              .filter(
-                  file ->
-                      file.toString().contains("raft.before-recovery")
-                          && Files.exists(file.resolve("export/cluster.json")))
+              .filter(file ->
+                  file.toString().contains("raft.before-recovery")
+                      && Files.exists(file.resolve("export/cluster.json")))
               .count());
     }
   }

@@ -150,10 +150,8 @@ final class StoredStateSamplesTest {
   static void assertRetained(String path, JsonValue sample, JsonValue written) {
     if (sample instanceof JsonValue.Fields(var old)
         && written instanceof JsonValue.Fields(var now)) {
-      old.forEach(
-          (name, value) ->
-              assertRetained(
-                  path + "." + name, value, now.getOrDefault(name, new JsonValue.Null())));
+      old.forEach((name, value) ->
+          assertRetained(path + "." + name, value, now.getOrDefault(name, new JsonValue.Null())));
     } else if (sample instanceof JsonValue.Items(var old)
         && written instanceof JsonValue.Items(var now)
         && old.size() == now.size()) {

@@ -124,10 +124,9 @@ class VersionedStoreTest {
   void failingMigrationNamesDocument() {
     put(manager(), "note/a");
     VersionedStore store =
-        manager(
-            _ -> {
-              throw new IllegalStateException("bad field");
-            });
+        manager(_ -> {
+          throw new IllegalStateException("bad field");
+        });
     String reason = migrate(store).describe();
     assertTrue(
         reason.startsWith("cannot migrate document note/a to schema version 2: bad"), reason);

@@ -179,15 +179,14 @@ public final class BrickFileReader {
   private Copy copy(Target target, Map<String, String> xattrs) throws IOException {
     Gfid gfid = Gfid.fromHex(xattrs.getOrDefault("trusted.gfid", ""));
     List<BrickFileReport.Outdated> outdated = new ArrayList<>();
-    xattrs.forEach(
-        (name, counters) -> {
-          for (ChangeType type : COUNTERS) {
-            if (name.startsWith(PENDING)
-                && !counters.startsWith("00000000", 8 * COUNTERS.indexOf(type))) {
-              outdated.add(new BrickFileReport.Outdated(name.substring(PENDING.length()), type));
-            }
-          }
-        });
+    xattrs.forEach((name, counters) -> {
+      for (ChangeType type : COUNTERS) {
+        if (name.startsWith(PENDING)
+            && !counters.startsWith("00000000", 8 * COUNTERS.indexOf(type))) {
+          outdated.add(new BrickFileReport.Outdated(name.substring(PENDING.length()), type));
+        }
+      }
+    });
     return new Copy(
         gfid,
         target.parent(),

@@ -210,10 +210,9 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
     Map<String, String> marks = Files.notExists(file) ? new TreeMap<>() : xattrs(file);
     marks
         .entrySet()
-        .removeIf(
-            it ->
-                !it.getKey().startsWith("trusted.afr.")
-                    || it.getValue().startsWith("00000000", type == ChangeType.DATA ? 0 : 16));
+        .removeIf(it ->
+            !it.getKey().startsWith("trusted.afr.")
+                || it.getValue().startsWith("00000000", type == ChangeType.DATA ? 0 : 16));
     return new TreeSet<>(marks.keySet());
   }
 

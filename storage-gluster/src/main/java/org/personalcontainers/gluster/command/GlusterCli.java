@@ -42,11 +42,10 @@ public final class GlusterCli {
     return shell
         .queryPeers(command, timeout)
         .map(output -> parse(0, output, ""))
-        .orElseGet(
-            () ->
-                System.nanoTime() - deadline < 0
-                    ? run(timeout, args)
-                    : new GlusterReply.NoResponse("\"gluster " + command + "\" timed out"));
+        .orElseGet(() ->
+            System.nanoTime() - deadline < 0
+                ? run(timeout, args)
+                : new GlusterReply.NoResponse("\"gluster " + command + "\" timed out"));
   }
 
   private GlusterReply queryInNewProcess(String... args) {

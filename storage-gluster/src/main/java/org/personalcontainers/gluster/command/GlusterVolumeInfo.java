@@ -85,12 +85,10 @@ public record GlusterVolumeInfo(
     TreeMap<String, String> options = new TreeMap<>();
     volume
         .find("options")
-        .ifPresent(
-            all ->
-                all.all("option")
-                    .forEach(
-                        option ->
-                            options.put(option.requiredText("name"), option.at("value").text())));
+        .ifPresent(all ->
+            all.all("option")
+                .forEach(
+                    option -> options.put(option.requiredText("name"), option.at("value").text())));
     return options;
   }
 }

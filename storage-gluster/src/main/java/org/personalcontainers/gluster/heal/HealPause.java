@@ -59,12 +59,12 @@ public record HealPause(GlusterCli gluster, CommandRunner runner, VolumeName vol
   /** Changes only the option's default. If a crash leaves the filter behind, it deletes itself. */
   private String filter() {
     return """
-      #!/bin/sh
-      [ -n "$(find "$0" -mmin -10)" ] || exec rm "$0"
-      case $1 in
-        */%s-shd.vol) sed -i 's/option self-heal-daemon enable/option self-heal-daemon off/' "$1" ;;
-      esac
-      """
+    #!/bin/sh
+    [ -n "$(find "$0" -mmin -10)" ] || exec rm "$0"
+    case $1 in
+      */%s-shd.vol) sed -i 's/option self-heal-daemon enable/option self-heal-daemon off/' "$1" ;;
+    esac
+    """
         .formatted(volume);
   }
 

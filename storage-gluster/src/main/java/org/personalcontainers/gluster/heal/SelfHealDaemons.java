@@ -48,12 +48,11 @@ public final class SelfHealDaemons {
     times.keySet().retainAll(daemons.keySet());
     long now = nanos.getAsLong();
     TreeSet<PeerId> stopped = new TreeSet<>();
-    daemons.forEach(
-        (member, daemon) -> {
-          if (isOverdue(times, member, daemon.state(), now) && !isTooSoon(volume, now)) {
-            stopped.add(member);
-          }
-        });
+    daemons.forEach((member, daemon) -> {
+      if (isOverdue(times, member, daemon.state(), now) && !isTooSoon(volume, now)) {
+        stopped.add(member);
+      }
+    });
     return stopped;
   }
 

@@ -96,10 +96,9 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
       Path target = RawPaths.resolve(directory, file.path());
       if (!Files.notExists(source, NOFOLLOW_LINKS)) {
         try (Stream<Path> tree = Files.walk(source, file.byName() ? Integer.MAX_VALUE : 0)) {
-          tree.forEach(
-              entry ->
-                  copies.merge(
-                      target.resolve(source.relativize(entry)), entry, SplitBrainJobs::sameFile));
+          tree.forEach(entry ->
+              copies.merge(
+                  target.resolve(source.relativize(entry)), entry, SplitBrainJobs::sameFile));
         }
       }
     }

@@ -38,7 +38,8 @@ public record VolfileHold(CommandRunner runner, VolumeName volume) {
             tcp dport 24007 tcp flags & psh != 0 tcp sport @held drop
           }
         }
-        %s"""
+        %s\
+        """
             .formatted(table(), elements));
   }
 

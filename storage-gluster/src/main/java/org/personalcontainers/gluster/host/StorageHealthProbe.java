@@ -84,16 +84,15 @@ public final class StorageHealthProbe implements Supplier<Optional<Fact<StorageH
   private static StorageHealth withoutListings(StorageHealth health) {
     return new StorageHealth(
         health.bricks().stream()
-            .map(
-                it ->
-                    new StorageHealth.BrickHealth(
-                        it.volume(),
-                        it.path(),
-                        it.metadataMissing(),
-                        Optional.empty(),
-                        it.backlog(),
-                        it.splitBrain(),
-                        it.databases()))
+            .map(it ->
+                new StorageHealth.BrickHealth(
+                    it.volume(),
+                    it.path(),
+                    it.metadataMissing(),
+                    Optional.empty(),
+                    it.backlog(),
+                    it.splitBrain(),
+                    it.databases()))
             .toList());
   }
 

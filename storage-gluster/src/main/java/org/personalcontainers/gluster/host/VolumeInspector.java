@@ -226,10 +226,8 @@ final class VolumeInspector {
       Fact<Integer> pendingHeals) {
     List<Brick> bricks =
         info.bricks().stream()
-            .map(
-                location ->
-                    new Brick(
-                        location.host(), location.path(), state(info, location, pool, processes)))
+            .map(location ->
+                new Brick(location.host(), location.path(), state(info, location, pool, processes)))
             .toList();
     return new GlusterVolume(
         info.name(),

@@ -60,25 +60,23 @@ final class VolumeOperations {
       int arbiters,
       SortedMap<String, String> options) {
     Optional<DaemonResult> blocker = validate(options).or(() -> findBlocker(locations));
-    return blocker.orElseGet(
-        () ->
-            setAfter(
-                localBricks.syncAfter(runCreate(volume, locations, arbiters), locations),
-                volume,
-                options));
+    return blocker.orElseGet(() ->
+        setAfter(
+            localBricks.syncAfter(runCreate(volume, locations, arbiters), locations),
+            volume,
+            options));
   }
 
   /** Forced, because an interrupted attempt leaves a volume-id xattr on the directory. */
   DaemonResult createFromDirectory(VolumeName volume, BrickLocation directory) {
     return hostsFile
         .findBlocker(List.of(directory.node()))
-        .orElseGet(
-            () ->
-                localBricks.syncAfter(
-                    gluster
-                        .run(TIMEOUT, "volume", "create", volume.value(), brick(directory), "force")
-                        .toResult(),
-                    List.of(directory)));
+        .orElseGet(() ->
+            localBricks.syncAfter(
+                gluster
+                    .run(TIMEOUT, "volume", "create", volume.value(), brick(directory), "force")
+                    .toResult(),
+                List.of(directory)));
   }
 
   private Optional<DaemonResult> findBlocker(List<BrickLocation> locations) {
@@ -184,9 +182,8 @@ final class VolumeOperations {
         .flatMap(option -> Stream.of(option.getKey(), option.getValue()))
         .filter(token -> token.startsWith("-") || token.isBlank())
         .findFirst()
-        .map(
-            token ->
-                new DaemonResult.Rejected("invalid volume option name or value \"" + token + "\""));
+        .map(token ->
+            new DaemonResult.Rejected("invalid volume option name or value \"" + token + "\""));
   }
 
   DaemonResult start(VolumeName volume) {
@@ -320,9 +317,8 @@ final class VolumeOperations {
       if (result instanceof DaemonResult.Done) {
         locations.stream()
             .filter(location -> location.node().equals(node))
-            .forEach(
-                location ->
-                    runner.run(SYNC_TIMEOUT, List.of("sync", "-f", location.path().value())));
+            .forEach(location ->
+                runner.run(SYNC_TIMEOUT, List.of("sync", "-f", location.path().value())));
       }
       return result;
     }

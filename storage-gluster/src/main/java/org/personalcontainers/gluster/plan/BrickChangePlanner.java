@@ -44,12 +44,11 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
       steps.progress("updating the bricks of volume " + context.spec().name(), 0, 0);
       bricks
           .flatMap(BrickSet::unknownBrick)
-          .ifPresent(
-              brick ->
-                  steps.waitFor(
-                      new Reason.NeedsOperator(
-                          "Gluster has a brick that the cluster did not add: " + brick.path(),
-                          "undo the manual change to the volume")));
+          .ifPresent(brick ->
+              steps.waitFor(
+                  new Reason.NeedsOperator(
+                      "Gluster has a brick that the cluster did not add: " + brick.path(),
+                      "undo the manual change to the volume")));
       return false;
     }
     if (bricks.get().matchesSpec()) {
@@ -209,9 +208,8 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     List<BrickLocation> superseded =
         bricks.replicas().stream()
             .filter(_ -> bricks.replicas().size() >= context().spec().replicas())
-            .filter(
-                brick ->
-                    !bricks.isWanted(brick) && bricks.successor(brick).equals(Optional.of(node)))
+            .filter(brick ->
+                !bricks.isWanted(brick) && bricks.successor(brick).equals(Optional.of(node)))
             .limit(1)
             .toList();
     if (isReady(location)) {
@@ -225,14 +223,12 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     Optional<Reason> blocker =
         context()
             .creationBlocker(location)
-            .or(
-                () ->
-                    new PeerHandshakeCheck(context().input(), context().pool())
-                        .unfinished(node)
-                        .map(Reason.Prerequisite::new));
-    blocker.ifPresent(
-        reason ->
-            steps.builder().addWaiting(OperationSteps.subject(steps.operation()), node, reason));
+            .or(() ->
+                new PeerHandshakeCheck(context().input(), context().pool())
+                    .unfinished(node)
+                    .map(Reason.Prerequisite::new));
+    blocker.ifPresent(reason ->
+        steps.builder().addWaiting(OperationSteps.subject(steps.operation()), node, reason));
     return blocker.isEmpty();
   }
 
@@ -286,11 +282,10 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
       return false;
     }
     Optional<String> shortage = source.get().shortage(target.get());
-    shortage.ifPresent(
-        reason ->
-            steps.fail(
-                "not enough space for brick %s: %s"
-                    .formatted(BrickLocation.describe(List.of(location)), reason)));
+    shortage.ifPresent(reason ->
+        steps.fail(
+            "not enough space for brick %s: %s"
+                .formatted(BrickLocation.describe(List.of(location)), reason)));
     return shortage.isEmpty();
   }
 
@@ -423,12 +418,11 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   /** Reports the first brick that is not usable. */
   private boolean areUsable(List<BrickLocation> required) {
     Optional<BrickLocation> down = required.stream().filter(brick -> !isUsable(brick)).findFirst();
-    down.ifPresent(
-        brick ->
-            steps.waitFor(
-                "brick "
-                    + BrickLocation.describe(List.of(brick))
-                    + " to be online, or to be replaced"));
+    down.ifPresent(brick ->
+        steps.waitFor(
+            "brick "
+                + BrickLocation.describe(List.of(brick))
+                + " to be online, or to be replaced"));
     return down.isEmpty();
   }
 

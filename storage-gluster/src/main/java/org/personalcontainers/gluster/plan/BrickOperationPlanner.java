@@ -52,25 +52,24 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
 
   private void planVolume(VolumeContext context) {
     BrickSet.of(context)
-        .ifPresent(
-            bricks -> {
-              bricks
-                  .unrecordedChange()
-                  .ifPresent(entry -> builder.add(context.subject(), new WriteLedger(entry)));
-              VolumeName name = context.spec().name();
-              OperationTask task = new OperationTask.ChangeBricks(name, bricks.created().bricks());
-              if ((!bricks.matchesSpec() || hasFailed(task))
-                  && bricks.isRecorded(bricks.actual())
-                  && input.ledger().operations().runningOn(name).isEmpty()
-                  && !isPartOfReplacement(bricks)
-                  && OperationTask.ReplicateVolume.unfinished(input.ledger(), name).isEmpty()) {
-                refusal(bricks)
-                    .filter(_ -> !bricks.matchesSpec())
-                    .ifPresentOrElse(
-                        reason -> builder.addWaiting(context.subject(), reason),
-                        () -> OperationSteps.start(input, builder, context.subject(), task));
-              }
-            });
+        .ifPresent(bricks -> {
+          bricks
+              .unrecordedChange()
+              .ifPresent(entry -> builder.add(context.subject(), new WriteLedger(entry)));
+          VolumeName name = context.spec().name();
+          OperationTask task = new OperationTask.ChangeBricks(name, bricks.created().bricks());
+          if ((!bricks.matchesSpec() || hasFailed(task))
+              && bricks.isRecorded(bricks.actual())
+              && input.ledger().operations().runningOn(name).isEmpty()
+              && !isPartOfReplacement(bricks)
+              && OperationTask.ReplicateVolume.unfinished(input.ledger(), name).isEmpty()) {
+            refusal(bricks)
+                .filter(_ -> !bricks.matchesSpec())
+                .ifPresentOrElse(
+                    reason -> builder.addWaiting(context.subject(), reason),
+                    () -> OperationSteps.start(input, builder, context.subject(), task));
+          }
+        });
   }
 
   /** An attempt can fail after it has changed the bricks, and leave the mount units outdated. */
@@ -85,11 +84,10 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
 
   private boolean isPartOfReplacement(BrickSet bricks) {
     return input.ledger().operations().running().stream()
-        .anyMatch(
-            operation ->
-                operation.task() instanceof ReplaceNode task
-                    && !task.bricks().isEmpty()
-                    && bricks.layout().nodes().contains(task.newNode()));
+        .anyMatch(operation ->
+            operation.task() instanceof ReplaceNode task
+                && !task.bricks().isEmpty()
+                && bricks.layout().nodes().contains(task.newNode()));
   }
 
   private Optional<Reason> refusal(BrickSet bricks) {
@@ -242,9 +240,8 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
   private boolean isReplacedWhileRunning(NodeName node) {
     return input.status(node).isPresent()
         && input.ledger().operations().running().stream()
-            .anyMatch(
-                operation ->
-                    operation.task() instanceof ReplaceNode task && task.oldNode().equals(node));
+            .anyMatch(operation ->
+                operation.task() instanceof ReplaceNode task && task.oldNode().equals(node));
   }
 
   private void detach(NodeName node) {
@@ -252,9 +249,8 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     if (id != null && pool.hasLeft(node) && pool.coordinator().isPresent() && pool.isListed(node)) {
       NodeName executor =
           pool.members().stream()
-              .filter(
-                  member ->
-                      pool.view(member).filter(view -> view.peers().containsKey(id)).isPresent())
+              .filter(member ->
+                  pool.view(member).filter(view -> view.peers().containsKey(id)).isPresent())
               .findFirst()
               .orElseThrow();
       pool.commandBlocker()

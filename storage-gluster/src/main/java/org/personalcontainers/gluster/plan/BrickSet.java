@@ -104,13 +104,12 @@ record BrickSet(
   boolean mayHaveSource() {
     return replicas().stream()
         .filter(changes()::isTrusted)
-        .anyMatch(
-            brick ->
-                switch (context.directoryAt(brick)) {
-                  case DirectoryState.InUse _ -> true;
-                  case DirectoryState.Unknown _ -> context.input().status(brick.node()).isPresent();
-                  default -> false;
-                });
+        .anyMatch(brick ->
+            switch (context.directoryAt(brick)) {
+              case DirectoryState.InUse _ -> true;
+              case DirectoryState.Unknown _ -> context.input().status(brick.node()).isPresent();
+              default -> false;
+            });
   }
 
   boolean has(GlusterVolume report, BrickLocation location) {
@@ -151,12 +150,10 @@ record BrickSet(
 
   Optional<Step> runningChange() {
     VolumeName volume = actual.name();
-    return context.runningStep(
-        step ->
-            (step instanceof StorageStep.AddBricks add && add.volume().equals(volume))
-                || (step instanceof StorageStep.RemoveBricks remove
-                    && remove.volume().equals(volume))
-                || (step instanceof StorageStep.ReplaceBrick swap && swap.volume().equals(volume)));
+    return context.runningStep(step ->
+        (step instanceof StorageStep.AddBricks add && add.volume().equals(volume))
+            || (step instanceof StorageStep.RemoveBricks remove && remove.volume().equals(volume))
+            || (step instanceof StorageStep.ReplaceBrick swap && swap.volume().equals(volume)));
   }
 
   /** Returns whether no command is running, and every reachable member's report matches. */
@@ -165,11 +162,10 @@ record BrickSet(
     return pool.commandBlocker().isEmpty()
         && runningChange().isEmpty()
         && pool.members().stream()
-            .filter(
-                member ->
-                    pool.coordinator()
-                        .filter(c -> c.equals(member) || pool.isConnected(c, member))
-                        .isPresent())
+            .filter(member ->
+                pool.coordinator()
+                    .filter(c -> c.equals(member) || pool.isConnected(c, member))
+                    .isPresent())
             .filter(member -> context.input().status(member).isPresent())
             .allMatch(member -> pool.volume(member, actual.name()).filter(condition).isPresent());
   }
@@ -204,10 +200,9 @@ record BrickSet(
     int remaining = created.bricks().size() - gone.size();
     boolean removed =
         !gone.isEmpty()
-            && allConfirm(
-                report ->
-                    report.bricks().size() == remaining
-                        && gone.stream().noneMatch(brick -> has(report, brick)));
+            && allConfirm(report ->
+                report.bricks().size() == remaining
+                    && gone.stream().noneMatch(brick -> has(report, brick)));
     return removed
         ? Optional.of(new LedgerEntry.BricksRemoved(actual.name(), gone))
         : Optional.empty();

@@ -127,9 +127,8 @@ record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation
 
   private static List<Integer> differing(List<Integer> buckets, List<BrickChecksums> results) {
     return IntStream.range(0, buckets.size())
-        .filter(
-            index ->
-                results.stream().map(result -> result.buckets().get(index)).distinct().count() > 1)
+        .filter(index ->
+            results.stream().map(result -> result.buckets().get(index)).distinct().count() > 1)
         .mapToObj(buckets::get)
         .toList();
   }

@@ -45,10 +45,9 @@ record HealOperationPlanner(
         || !input.spec().storage().volumes().containsKey(volume)
         || created.replacement().isPresent()
         || created.bricks().stream()
-            .anyMatch(
-                brick ->
-                    input.isRemoved(brick.node())
-                        || !input.ledger().peers().containsKey(brick.node()))) {
+            .anyMatch(brick ->
+                input.isRemoved(brick.node())
+                    || !input.ledger().peers().containsKey(brick.node()))) {
       steps.fail("the volume or one of its bricks was removed or replaced");
       return Optional.empty();
     }

@@ -112,10 +112,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
         && created.bricks().stream()
             .filter(location -> context.isAt(brick, location))
             .map(context::directoryAt)
-            .allMatch(
-                state ->
-                    state instanceof DirectoryState.InUse
-                        || state instanceof DirectoryState.Unknown);
+            .allMatch(state ->
+                state instanceof DirectoryState.InUse || state instanceof DirectoryState.Unknown);
   }
 
   /** Mounts a local volume. Each node has its own directory tree. */
@@ -154,9 +152,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
         Optional<Reason> reason =
             blocker
                 .apply(status)
-                .or(
-                    () ->
-                        Optional.ofNullable(actual).flatMap(mount -> awaitRecovery(volume, mount)));
+                .or(() ->
+                    Optional.ofNullable(actual).flatMap(mount -> awaitRecovery(volume, mount)));
         if (actual != null && !actual.source().equals(source)) {
           builder.addWaiting(subject, status.node(), occupied(volume, actual));
         } else if (reason.isPresent()) {
@@ -199,15 +196,14 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
       VolumeSpec volume,
       MountStatus.Source source,
       SortedMap<HostPath, MountStatus> mounts) {
-    mounts.forEach(
-        (mountPoint, mount) -> {
-          if (mount.source().equals(source) && !mountPoint.equals(volume.mount())) {
-            builder.addWaiting(
-                PlanSubject.Kind.MOUNT.named(volume.name()),
-                node,
-                mountedElsewhere(volume, mountPoint));
-          }
-        });
+    mounts.forEach((mountPoint, mount) -> {
+      if (mount.source().equals(source) && !mountPoint.equals(volume.mount())) {
+        builder.addWaiting(
+            PlanSubject.Kind.MOUNT.named(volume.name()),
+            node,
+            mountedElsewhere(volume, mountPoint));
+      }
+    });
   }
 
   private static Reason mountedElsewhere(VolumeSpec volume, HostPath mountPoint) {

@@ -350,10 +350,9 @@ final class PeeringPlanner {
 
     private boolean hostsBricks(NodeName node) {
       return input.ledger().volumes().values().stream()
-          .anyMatch(
-              volumeRecord ->
-                  volumeRecord instanceof VolumeRecord.Created created
-                      && created.bricks().stream().anyMatch(brick -> brick.node().equals(node)));
+          .anyMatch(volumeRecord ->
+              volumeRecord instanceof VolumeRecord.Created created
+                  && created.bricks().stream().anyMatch(brick -> brick.node().equals(node)));
     }
   }
 
@@ -417,17 +416,13 @@ final class PeeringPlanner {
               .filter(member -> !hasHostEntries(member))
               .findFirst()
               .map(member -> "the hosts file to be updated on " + member)
-              .or(
-                  () ->
-                      first(both, this::lacksFirewall)
-                          .map(member -> "the firewall to be configured on " + member))
-              .or(
-                  () ->
-                      first(both, member -> !isGlusterdConfigured(member))
-                          .map(
-                              member ->
-                                  "the GlusterFS service (glusterd) to be configured on "
-                                      + member));
+              .or(() ->
+                  first(both, this::lacksFirewall)
+                      .map(member -> "the firewall to be configured on " + member))
+              .or(() ->
+                  first(both, member -> !isGlusterdConfigured(member))
+                      .map(member ->
+                          "the GlusterFS service (glusterd) to be configured on " + member));
       return missing.map(Reason.Prerequisite::new);
     }
 

@@ -309,19 +309,17 @@ final class PoolView {
   boolean isUnusedEverywhere(GlusterVolume volume) {
     return members.stream()
         .map(member -> volume(member, volume.name()))
-        .allMatch(
-            observed ->
-                observed
-                    .filter(memberVolume -> memberVolume.id().equals(volume.id()))
-                    .filter(memberVolume -> memberVolume.state() == GlusterVolume.State.CREATED)
-                    .isPresent());
+        .allMatch(observed ->
+            observed
+                .filter(memberVolume -> memberVolume.id().equals(volume.id()))
+                .filter(memberVolume -> memberVolume.state() == GlusterVolume.State.CREATED)
+                .isPresent());
   }
 
   /** Returns true if every remaining member has reported its volumes. */
   boolean allReportedVolumes() {
     return remaining()
-        .allMatch(
-            node ->
-                input.status(node).map(NodeStatus::volumes).flatMap(f -> f.ifKnown()).isPresent());
+        .allMatch(node ->
+            input.status(node).map(NodeStatus::volumes).flatMap(f -> f.ifKnown()).isPresent());
   }
 }

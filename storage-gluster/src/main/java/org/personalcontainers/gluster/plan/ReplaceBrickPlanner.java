@@ -163,10 +163,9 @@ final class ReplaceBrickPlanner {
             .pool()
             .commandBlocker()
             .or(() -> context.pool().missingQuorum(replacement.newBrick().node()))
-            .or(
-                () ->
-                    new PeerHandshakeCheck(context.input(), context.pool())
-                        .unfinished(replacement.newBrick().node()))
+            .or(() ->
+                new PeerHandshakeCheck(context.input(), context.pool())
+                    .unfinished(replacement.newBrick().node()))
             .<Reason>map(Reason.Prerequisite::new)
             .or(() -> checkExecutorView(replacement))
             .or(() -> checkSource(replacement.oldBrick()))
@@ -210,11 +209,8 @@ final class ReplaceBrickPlanner {
   private Optional<Reason> checkSafety(VolumeRecord.BrickReplacement replacement) {
     return context.pool().members().stream()
         .filter(member -> context.pool().missingQuorum(member).isEmpty())
-        .flatMap(
-            member ->
-                volumeOn(member)
-                    .flatMap(volume -> checkSafety(replacement, member, volume))
-                    .stream())
+        .flatMap(member ->
+            volumeOn(member).flatMap(volume -> checkSafety(replacement, member, volume)).stream())
         .findFirst();
   }
 

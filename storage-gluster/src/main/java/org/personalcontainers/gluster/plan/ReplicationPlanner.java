@@ -188,11 +188,10 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
     List<NodeName> servers = BrickNodeSelector.of(input(), context.spec());
     Optional<Reason> blocker =
         MountPlanner.findBlocker(context, created)
-            .or(
-                () ->
-                    remaining.stream()
-                        .flatMap(node -> findBlocker(node, servers).stream())
-                        .findFirst());
+            .or(() ->
+                remaining.stream()
+                    .flatMap(node -> findBlocker(node, servers).stream())
+                    .findFirst());
     if (blocker.isPresent()) {
       steps.waitFor(blocker.get());
       return;
@@ -206,11 +205,10 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
     } else if (mounted.isEmpty()) {
       switchMount(task.source(), servers);
     } else {
-      mounted.forEach(
-          node ->
-              steps.add(
-                  new StorageStep.UnmountDirectory(
-                      node, task.name(), context.spec().mount(), directory(node))));
+      mounted.forEach(node ->
+          steps.add(
+              new StorageStep.UnmountDirectory(
+                  node, task.name(), context.spec().mount(), directory(node))));
     }
   }
 
@@ -272,9 +270,8 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
             .toList();
     return used.contains(context.spec())
         && used.stream()
-            .noneMatch(
-                volume ->
-                    input().ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local);
+            .noneMatch(volume ->
+                input().ledger().volumes().get(volume.name()) instanceof VolumeRecord.Local);
   }
 
   private String result(VolumeRecord.Created created) {

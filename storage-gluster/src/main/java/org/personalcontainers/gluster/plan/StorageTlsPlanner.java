@@ -35,19 +35,18 @@ public final class StorageTlsPlanner implements ResourcePlanner {
       }
       input
           .storageTls(node)
-          .ifPresent(
-              tls -> {
-                if (needsCertificates) {
-                  nextCertificateStep(input.ledger(), trusted, node, tls)
-                      .ifPresent(step -> builder.add(SUBJECT, step));
-                }
-                // Without a key from the agent, TLS was set up manually and is left on.
-                boolean isManaged =
-                    enabled || (input.ledger().storageTls().isPresent() && tls.key().isPresent());
-                if (isManaged && tls.mode() != StorageTlsStatus.Mode.of(enabled)) {
-                  builder.add(SUBJECT, new HostStep.SetStorageTls(node, enabled));
-                }
-              });
+          .ifPresent(tls -> {
+            if (needsCertificates) {
+              nextCertificateStep(input.ledger(), trusted, node, tls)
+                  .ifPresent(step -> builder.add(SUBJECT, step));
+            }
+            // Without a key from the agent, TLS was set up manually and is left on.
+            boolean isManaged =
+                enabled || (input.ledger().storageTls().isPresent() && tls.key().isPresent());
+            if (isManaged && tls.mode() != StorageTlsStatus.Mode.of(enabled)) {
+              builder.add(SUBJECT, new HostStep.SetStorageTls(node, enabled));
+            }
+          });
     }
   }
 

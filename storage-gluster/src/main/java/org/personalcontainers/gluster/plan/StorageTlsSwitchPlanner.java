@@ -73,11 +73,10 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
         input.spec().nodes().keySet().stream()
             .flatMap(node -> missingOn(node, enabled).stream())
             .findFirst()
-            .or(
-                () ->
-                    new PoolView(input).isFullyConnected()
-                        ? Optional.empty()
-                        : Optional.of("all Gluster nodes to be connected to each other"));
+            .or(() ->
+                new PoolView(input).isFullyConnected()
+                    ? Optional.empty()
+                    : Optional.of("all Gluster nodes to be connected to each other"));
     return missing.map(Reason.Prerequisite::new);
   }
 
@@ -129,13 +128,12 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
       return false;
     }
     List<Step> remaining = new ArrayList<>();
-    mounts.forEach(
-        (mountPoint, mount) -> {
-          if (mount.source() instanceof MountStatus.Source.Volume(var volume)
-              && volumes().contains(volume)) {
-            remaining.add(new HostStep.SuspendMount(node, volume, mountPoint));
-          }
-        });
+    mounts.forEach((mountPoint, mount) -> {
+      if (mount.source() instanceof MountStatus.Source.Volume(var volume)
+          && volumes().contains(volume)) {
+        remaining.add(new HostStep.SuspendMount(node, volume, mountPoint));
+      }
+    });
     remaining.forEach(steps::add);
     // A block volume is detached, and its services are stopped, once the block store is unmounted.
     return remaining.isEmpty()
@@ -159,11 +157,10 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
             .ifPresentOrElse(
                 blocker -> steps.waitFor(blocker),
                 () ->
-                    volume.ifPresent(
-                        it ->
-                            steps.add(
-                                new StorageStep.SetVolumeOptions(
-                                    pool.coordinator().orElseThrow(), name, it.id(), options))));
+                    volume.ifPresent(it ->
+                        steps.add(
+                            new StorageStep.SetVolumeOptions(
+                                pool.coordinator().orElseThrow(), name, it.id(), options))));
         return false;
       }
     }

@@ -85,9 +85,8 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
           ? created.id().equals(volume.id())
           : volume.bricks().stream()
               .map(Brick::path)
-              .allMatch(
-                  path ->
-                      record.directories().stream().anyMatch(brick -> brick.path().equals(path)));
+              .allMatch(path ->
+                  record.directories().stream().anyMatch(brick -> brick.path().equals(path)));
     }
 
     private boolean unmount() {
@@ -136,10 +135,9 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
 
     private boolean isComplete(GlusterPool pool) {
       return pool.peers().values().stream()
-              .allMatch(
-                  peer ->
-                      peer.connection() == GlusterPeer.Connection.CONNECTED
-                          && peer.state() == GlusterPeer.State.IN_CLUSTER)
+              .allMatch(peer ->
+                  peer.connection() == GlusterPeer.Connection.CONNECTED
+                      && peer.state() == GlusterPeer.State.IN_CLUSTER)
           && directories().stream()
               .map(brick -> input.ledger().peers().get(brick.node()))
               .allMatch(id -> id == null || pool.self().equals(id) || pool.peers().containsKey(id));

@@ -52,12 +52,9 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
     return recoveringFrom().stream()
         .filter(lost -> pool.isConnected(status.node(), lost))
         .findFirst()
-        .map(
-            lost ->
-                new Reason.Prerequisite(
-                    "Gluster to disconnect from "
-                        + lost
-                        + "; if that node is running, power it off"));
+        .map(lost ->
+            new Reason.Prerequisite(
+                "Gluster to disconnect from " + lost + "; if that node is running, power it off"));
   }
 
   private Set<NodeName> recoveringFrom() {

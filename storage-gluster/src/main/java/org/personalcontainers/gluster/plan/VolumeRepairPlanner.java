@@ -53,11 +53,10 @@ record VolumeRepairPlanner(
     PoolView pool = context.pool();
     return new Reason.Unknown(
         pool.members().stream()
-            .filter(
-                member ->
-                    pool.connected(member) > 0
-                        && context.input().known(member, NodeStatus::volumes).isPresent()
-                        && pool.volume(member, context.spec().name()).isEmpty())
+            .filter(member ->
+                pool.connected(member) > 0
+                    && context.input().known(member, NodeStatus::volumes).isPresent()
+                    && pool.volume(member, context.spec().name()).isEmpty())
             .findFirst()
             .map(
                 "glusterd on %s lacks the volume's definition; if this persists, reboot that node"
@@ -202,10 +201,8 @@ record VolumeRepairPlanner(
       // An adoption restarts every glusterd, which could leave the members with different options.
       builder.waitFor(context.subject(), "glusterd to be configured");
     } else if (!missing.isEmpty()) {
-      command(
-              coordinator ->
-                  new StorageStep.SetVolumeOptions(
-                      coordinator, actual.name(), actual.id(), missing))
+      command(coordinator ->
+              new StorageStep.SetVolumeOptions(coordinator, actual.name(), actual.id(), missing))
           .ifPresent(this::addCommand);
     } else {
       new VolumeStartPlanner(context, created, builder).plan(actual, this::addCommand);

@@ -21,18 +21,16 @@ class GlusterLockTest {
     AtomicInteger done = new AtomicInteger();
     try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
       IntStream.range(0, 50)
-          .forEach(
-              _ ->
-                  executor.execute(
-                      () ->
-                          lock.withLock(
-                              () -> {
-                                maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
-                                Thread.onSpinWait();
-                                active.decrementAndGet();
-                                return done.incrementAndGet();
-                              },
-                              String::length)));
+          .forEach(_ ->
+              executor.execute(() ->
+                  lock.withLock(
+                      () -> {
+                        maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
+                        Thread.onSpinWait();
+                        active.decrementAndGet();
+                        return done.incrementAndGet();
+                      },
+                      String::length)));
     }
     assertEquals(List.of(1, 50), List.of(maxActive.get(), done.get()));
   }
@@ -43,14 +41,13 @@ class GlusterLockTest {
     CountDownLatch inside = new CountDownLatch(1);
     CountDownLatch leave = new CountDownLatch(1);
     try (ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
-      other.execute(
-          () ->
-              lock.withLock(
-                  () -> {
-                    inside.countDown();
-                    return await(leave);
-                  },
-                  reason -> reason));
+      other.execute(() ->
+          lock.withLock(
+              () -> {
+                inside.countDown();
+                return await(leave);
+              },
+              reason -> reason));
       inside.await();
       assertEquals(
           "another Gluster command is still running on this node",

@@ -179,16 +179,15 @@ public final class BoundedHttpClient implements AutoCloseable {
     ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, path);
     request.addHeader("Host", connector.host());
     request.addHeader("Content-Length", body.length);
-    headers.forEach(
-        (name, value) -> {
-          if (!isToken(name) || RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("invalid or reserved header: " + name);
-          }
-          if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("header " + name + " contains control characters");
-          }
-          request.addHeader(name, value);
-        });
+    headers.forEach((name, value) -> {
+      if (!isToken(name) || RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+        throw new IllegalArgumentException("invalid or reserved header: " + name);
+      }
+      if (value.chars().anyMatch(Character::isISOControl)) {
+        throw new IllegalArgumentException("header " + name + " contains control characters");
+      }
+      request.addHeader(name, value);
+    });
     return request;
   }
 

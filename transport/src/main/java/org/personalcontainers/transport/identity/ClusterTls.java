@@ -192,10 +192,9 @@ public final class ClusterTls {
       RemotePeer.Certified peer =
           authenticator
               .flatMap(current -> current.authenticate(chain[0]))
-              .orElseThrow(
-                  () ->
-                      new CertificateException(
-                          chain[0].getSubjectX500Principal() + " is not a member of this cluster"));
+              .orElseThrow(() ->
+                  new CertificateException(
+                      chain[0].getSubjectX500Principal() + " is not a member of this cluster"));
       if (!roles.contains(peer.role())) {
         throw new CertificateException(
             peer.name()

@@ -76,10 +76,9 @@ final class PeerAuthenticator {
     return subject
         .role()
         .filter(role -> isIssuedByCa(certificate) && hasExpectedUsage(certificate, role))
-        .map(
-            role ->
-                new RemotePeer.Certified(
-                    role, subject.name(), KeyFingerprint.of(certificate.getPublicKey())))
+        .map(role ->
+            new RemotePeer.Certified(
+                role, subject.name(), KeyFingerprint.of(certificate.getPublicKey())))
         .filter(peer -> !revoked.get().contains(peer.fingerprint()));
   }
 

@@ -29,11 +29,10 @@ class RateLimitFilterTest {
   private int handled;
   private final RateLimitFilter filter = new RateLimitFilter(() -> now, pauses::add);
   private final RequestHandler handler =
-      filter.wrap(
-          request -> {
-            handled++;
-            return ServerResponse.text(200, "handled");
-          });
+      filter.wrap(request -> {
+        handled++;
+        return ServerResponse.text(200, "handled");
+      });
 
   private ServerResponse send(String address, RemotePeer peer) throws InterruptedException {
     InetAddress origin = InetAddress.ofLiteral(address);

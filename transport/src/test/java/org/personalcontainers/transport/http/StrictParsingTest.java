@@ -129,10 +129,9 @@ class StrictParsingTest {
       String request =
           escape
               .matcher(line)
-              .replaceAll(
-                  match ->
-                      Matcher.quoteReplacement(
-                          Character.toString(Integer.parseInt(match.group(1), 16))));
+              .replaceAll(match ->
+                  Matcher.quoteReplacement(
+                      Character.toString(Integer.parseInt(match.group(1), 16))));
       assertTrue(status(request) < 500, line);
     }
   }

@@ -363,14 +363,13 @@ class TlsAuthenticationTest {
       listening.setNeedClientAuth(true);
       Thread echo =
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    try (java.net.Socket one = listening.accept()) {
-                      one.getOutputStream().write(one.getInputStream().read());
-                    } catch (IOException e) {
-                      // The client sees the failure too.
-                    }
-                  });
+              .start(() -> {
+                try (java.net.Socket one = listening.accept()) {
+                  one.getOutputStream().write(one.getInputStream().read());
+                } catch (IOException e) {
+                  // The client sees the failure too.
+                }
+              });
       SSLContext context = client.forOneConnection();
       try (java.net.Socket socket =
           context.getSocketFactory().createSocket(ANY.getAddress(), listening.getLocalPort())) {

@@ -56,9 +56,8 @@ class UnixSocketTest {
   @Test
   void passesRetryAfterToClient() throws IOException {
     try (BoundedHttpServer _ =
-            server(
-                request ->
-                    ServerResponse.tooManyRequests(Duration.ofMillis(1_500), "try again later"));
+            server(request ->
+                ServerResponse.tooManyRequests(Duration.ofMillis(1_500), "try again later"));
         BoundedHttpClient client = BoundedHttpClient.unix(socket())) {
       ClientResponse response = client.get("/", TIMEOUT);
       assertEquals(429, response.status());
@@ -85,10 +84,9 @@ class UnixSocketTest {
   @Test
   void passesHeadersInBothDirections() throws IOException {
     try (BoundedHttpServer _ =
-            server(
-                request ->
-                    ServerResponse.noContent()
-                        .withHeader("Cache-Control", request.header("X-Word").orElseThrow()));
+            server(request ->
+                ServerResponse.noContent()
+                    .withHeader("Cache-Control", request.header("X-Word").orElseThrow()));
         RawClient client = RawClient.to(socket())) {
       client.send("GET / HTTP/1.1\r\nHost: x\r\nx-WORD: a\r\nX-word: b\r\n\r\n");
       assertEquals(

@@ -49,9 +49,8 @@ public final class DockerInfoCache {
     long now = nanoClock.getAsLong();
     Optional<DockerApiResponse> cached =
         last()
-            .filter(
-                entry ->
-                    entry.swarmState().equals(swarmState) && now - entry.fetchedAt() < TTL_NANOS)
+            .filter(entry ->
+                entry.swarmState().equals(swarmState) && now - entry.fetchedAt() < TTL_NANOS)
             .map(Entry::info);
     return cached.orElseGet(() -> fetch(swarmState, now, startGeneration));
   }

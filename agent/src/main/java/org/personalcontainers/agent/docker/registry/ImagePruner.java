@@ -75,17 +75,13 @@ public final class ImagePruner {
   /** Swarm pulls by digest, so only the registry knows which image a tag means. */
   private boolean mayBe(Image image, ImageReference kept) {
     return image.names.stream()
-        .filter(
-            name ->
-                name.registry().equals(kept.registry())
-                    && name.repository().equals(kept.repository()))
-        .anyMatch(
-            name ->
-                name.digest()
-                    .map(
-                        digest ->
-                            kept.digest().or(() -> resolve(kept)).map(digest::equals).orElse(true))
-                    .orElse(name.tag().equals(kept.tag())));
+        .filter(name ->
+            name.registry().equals(kept.registry()) && name.repository().equals(kept.repository()))
+        .anyMatch(name ->
+            name.digest()
+                .map(digest ->
+                    kept.digest().or(() -> resolve(kept)).map(digest::equals).orElse(true))
+                .orElse(name.tag().equals(kept.tag())));
   }
 
   private boolean canPull(Image image) {

@@ -118,18 +118,17 @@ public final class ImagePuller {
   }
 
   public synchronized Optional<StandbyStatus> status() {
-    return memory.map(
-        counters -> {
-          SortedMap<String, StandbyStatus.Image> images = new TreeMap<>();
-          all(wanted).forEach(image -> images.put(image.value(), state(image)));
-          SortedMap<SwarmServiceName, Long> services = new TreeMap<>();
-          counters
-              .containers()
-              .forEach(it -> services.merge(it.service(), it.memoryBytes() >> 20, Long::sum));
-          services.replaceAll((_, used) -> Math.ceilDiv(used, MEMORY_STEP) * MEMORY_STEP);
-          long available = (counters.memoryTotalBytes() - counters.memoryUsedBytes()) >> 20;
-          return new StandbyStatus(images, available / MEMORY_STEP * MEMORY_STEP, services);
-        });
+    return memory.map(counters -> {
+      SortedMap<String, StandbyStatus.Image> images = new TreeMap<>();
+      all(wanted).forEach(image -> images.put(image.value(), state(image)));
+      SortedMap<SwarmServiceName, Long> services = new TreeMap<>();
+      counters
+          .containers()
+          .forEach(it -> services.merge(it.service(), it.memoryBytes() >> 20, Long::sum));
+      services.replaceAll((_, used) -> Math.ceilDiv(used, MEMORY_STEP) * MEMORY_STEP);
+      long available = (counters.memoryTotalBytes() - counters.memoryUsedBytes()) >> 20;
+      return new StandbyStatus(images, available / MEMORY_STEP * MEMORY_STEP, services);
+    });
   }
 
   private StandbyStatus.Image state(ImageReference image) {
@@ -165,10 +164,9 @@ public final class ImagePuller {
     Optional<ImageReference> next =
         wanted.pulled().stream()
             .filter(image -> !present.contains(image))
-            .filter(
-                image ->
-                    Stream.ofNullable(failures.get(image))
-                        .allMatch(failure -> System.nanoTime() - failure.retryAt() >= 0))
+            .filter(image ->
+                Stream.ofNullable(failures.get(image))
+                    .allMatch(failure -> System.nanoTime() - failure.retryAt() >= 0))
             .min(Comparator.comparing(failures::containsKey));
     isPulling = next.isPresent();
     return next;

@@ -59,9 +59,8 @@ public final class DockerVolumeReader {
   private Set<String> mounted() {
     Set<String> names = new HashSet<>();
     if (api.get("/containers/json") instanceof DockerApiResponse.Ok(JsonNode containers)) {
-      containers.forEach(
-          container ->
-              container.path("Mounts").forEach(mount -> names.add(mount.path("Name").asText())));
+      containers.forEach(container ->
+          container.path("Mounts").forEach(mount -> names.add(mount.path("Name").asText())));
     }
     return names;
   }

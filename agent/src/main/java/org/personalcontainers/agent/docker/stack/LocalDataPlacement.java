@@ -63,19 +63,13 @@ public record LocalDataPlacement(
       DockerApiClient api, StackName stack, String localNodeId) {
     StackConfigsAndSecrets objects = new StackConfigsAndSecrets(api);
     return toList(api.get("/nodes"))
-        .flatMap(
-            nodes ->
-                toList(objects.list("/services", stack))
-                    .flatMap(
-                        services ->
-                            toList(objects.list(TaskListReader.KIND, stack))
-                                .map(
-                                    tasks ->
-                                        new LocalDataPlacement(
-                                            nodes,
-                                            SwarmStackService.parseAll(services),
-                                            tasks,
-                                            localNodeId))));
+        .flatMap(nodes ->
+            toList(objects.list("/services", stack))
+                .flatMap(services ->
+                    toList(objects.list(TaskListReader.KIND, stack))
+                        .map(tasks ->
+                            new LocalDataPlacement(
+                                nodes, SwarmStackService.parseAll(services), tasks, localNodeId))));
   }
 
   private static Fact<List<JsonNode>> toList(DockerApiResponse response) {
@@ -101,16 +95,15 @@ public record LocalDataPlacement(
       return Fact.known(stack);
     }
     return toList(api.get("/nodes"))
-        .map(
-            nodes -> {
-              Map<ServiceName, String> constraints = new TreeMap<>();
-              for (ComposeService service : file.services().values()) {
-                NamedVolumes.node(service)
-                    .map(node -> HOSTNAME_CONSTRAINT + hostname(nodes, node))
-                    .ifPresent(constraint -> constraints.put(service.name(), constraint));
-              }
-              return stack.withCompose(ComposeYaml.withConstraints(file, constraints));
-            });
+        .map(nodes -> {
+          Map<ServiceName, String> constraints = new TreeMap<>();
+          for (ComposeService service : file.services().values()) {
+            NamedVolumes.node(service)
+                .map(node -> HOSTNAME_CONSTRAINT + hostname(nodes, node))
+                .ifPresent(constraint -> constraints.put(service.name(), constraint));
+          }
+          return stack.withCompose(ComposeYaml.withConstraints(file, constraints));
+        });
   }
 
   private static String hostname(List<JsonNode> nodes, NodeName name) {
@@ -215,11 +208,9 @@ public record LocalDataPlacement(
     file.services().values().stream()
         .filter(service -> services.contains(service.name()) && canMove(service))
         .filter(service -> !ComposeYaml.needsSeveralNodes(file, service))
-        .forEach(
-            service ->
-                dataNode(service)
-                    .ifPresent(
-                        host -> constraints.put(service.name(), HOSTNAME_CONSTRAINT + host)));
+        .forEach(service ->
+            dataNode(service)
+                .ifPresent(host -> constraints.put(service.name(), HOSTNAME_CONSTRAINT + host)));
     return constraints;
   }
 
@@ -272,13 +263,8 @@ public record LocalDataPlacement(
             node -> runsOn(service, node, "running"),
             node -> runsOn(service, node, "shutdown"),
             node -> lastRanOn(service, node))
-        .map(
-            matches ->
-                nodes.stream()
-                    .filter(matches)
-                    .map(LocalDataPlacement::hostname)
-                    .distinct()
-                    .toList())
+        .map(matches ->
+            nodes.stream().filter(matches).map(LocalDataPlacement::hostname).distinct().toList())
         .filter(hosts -> !hosts.isEmpty())
         .findFirst()
         .orElseGet(List::of);

@@ -28,11 +28,10 @@ public record ScheduledJobRunner(DockerApiClient api) {
                 .orThrow());
     SwarmStackService service =
         services.stream()
-            .filter(
-                it ->
-                    it.stack().equals(request.stack())
-                        && it.name().equals(request.service())
-                        && it.isScheduled())
+            .filter(it ->
+                it.stack().equals(request.stack())
+                    && it.name().equals(request.service())
+                    && it.isScheduled())
             .findFirst()
             .orElse(null);
     long id = run.time().toEpochMilli();

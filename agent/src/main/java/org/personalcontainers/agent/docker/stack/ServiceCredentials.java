@@ -97,10 +97,8 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
         .stream()
         .filter(response -> !(response instanceof DockerApiResponse.Ok))
         .findFirst()
-        .<RegistryResponse>map(
-            failed ->
-                new RegistryResponse.Failed(
-                    RegistryResponse.Cause.OTHER, DockerResults.reason(failed)))
+        .<RegistryResponse>map(failed ->
+            new RegistryResponse.Failed(RegistryResponse.Cause.OTHER, DockerResults.reason(failed)))
         .orElseGet(RegistryResponse.Done::new);
   }
 

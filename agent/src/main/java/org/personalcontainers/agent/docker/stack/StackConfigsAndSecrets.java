@@ -33,16 +33,15 @@ record StackConfigsAndSecrets(DockerApiClient api) {
 
   /** Removes one object of a stack. */
   DockerApiResponse remove(String kind, String id) {
-    return api.run(
-        docker -> {
-          switch (kind) {
-            case SERVICES -> docker.removeServiceCmd(id).exec();
-            case NETWORKS -> docker.removeNetworkCmd(id).exec();
-            case CONFIGS -> docker.removeConfigCmd(id).exec();
-            case SECRETS -> docker.removeSecretCmd(id).exec();
-            default -> throw new IllegalArgumentException("unknown kind of object: " + kind);
-          }
-        });
+    return api.run(docker -> {
+      switch (kind) {
+        case SERVICES -> docker.removeServiceCmd(id).exec();
+        case NETWORKS -> docker.removeNetworkCmd(id).exec();
+        case CONFIGS -> docker.removeConfigCmd(id).exec();
+        case SECRETS -> docker.removeSecretCmd(id).exec();
+        default -> throw new IllegalArgumentException("unknown kind of object: " + kind);
+      }
+    });
   }
 
   /** Creates all configs and secrets that the stack references. */

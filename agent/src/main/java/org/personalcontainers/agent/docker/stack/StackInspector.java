@@ -109,10 +109,9 @@ public final class StackInspector {
                 .filter(needsTasks)
                 .sorted(Comparator.comparing(service -> service.status().isHealthy()))
                 .gather(Gatherers.windowFixed(BATCH_SIZE))
-                .flatMap(
-                    batch ->
-                        withTaskDetailsForBatch(
-                            batch, withDatabases(batch, services), nodes, deadline)))
+                .flatMap(batch ->
+                    withTaskDetailsForBatch(
+                        batch, withDatabases(batch, services), nodes, deadline)))
         .toList();
   }
 

@@ -378,17 +378,16 @@ public final class StackOperations {
         Map<ServiceName, ComposeService> desired,
         List<RegistryCredential> credentials) {
       Map<ServiceName, CompletableFuture<String>> lookups = new TreeMap<>();
-      desired.forEach(
-          (name, service) ->
-              lookups.put(
-                  name,
-                  running.stream()
-                      .filter(candidate -> candidate.name().equals(name))
-                      .findFirst()
-                      .flatMap(candidate -> currentImage(service, candidate))
-                      .or(() -> siblingImage(running, service.image()))
-                      .map(CompletableFuture::completedFuture)
-                      .orElseGet(() -> resolve(service.image(), credentials))));
+      desired.forEach((name, service) ->
+          lookups.put(
+              name,
+              running.stream()
+                  .filter(candidate -> candidate.name().equals(name))
+                  .findFirst()
+                  .flatMap(candidate -> currentImage(service, candidate))
+                  .or(() -> siblingImage(running, service.image()))
+                  .map(CompletableFuture::completedFuture)
+                  .orElseGet(() -> resolve(service.image(), credentials))));
       Map<ServiceName, String> images = new TreeMap<>();
       lookups.forEach((name, image) -> images.put(name, image.join()));
       return images;
@@ -402,10 +401,9 @@ public final class StackOperations {
         ComposeService desired, SwarmStackService running) {
       return Optional.ofNullable(desired.metadata().deployLabels().get(ServiceHashLabel.NAME))
           .flatMap(running::imageOf)
-          .or(
-              () ->
-                  Optional.of(running.image())
-                      .filter(image -> (image + "@").startsWith(desired.image() + "@")));
+          .or(() ->
+              Optional.of(running.image())
+                  .filter(image -> (image + "@").startsWith(desired.image() + "@")));
     }
 
     /**
@@ -424,12 +422,11 @@ public final class StackOperations {
       return PushedImage.isPushed(image)
           ? CompletableFuture.completedFuture(image)
           : digest(image, RegistryCredential.find(credentials, image))
-              .thenApply(
-                  resolved ->
-                      resolved
-                          .filter(_ -> !image.contains("@"))
-                          .map(digest -> image + "@" + digest)
-                          .orElse(image));
+              .thenApply(resolved ->
+                  resolved
+                      .filter(_ -> !image.contains("@"))
+                      .map(digest -> image + "@" + digest)
+                      .orElse(image));
     }
 
     private CompletableFuture<Optional<String>> digest(

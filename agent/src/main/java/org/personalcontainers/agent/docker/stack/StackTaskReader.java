@@ -81,11 +81,10 @@ public record StackTaskReader(DockerApiClient api) {
             json -> {
               List<SwarmNodeId> own = nodes.getOrDefault(json.path("ID").asText(), List.of());
               SwarmStackService.parse(json)
-                  .filter(
-                      it ->
-                          !own.isEmpty()
-                              && it.status().replicas().orElse(0) == own.size()
-                              && it.status().rollout() == ServiceStatus.Rollout.STEADY)
+                  .filter(it ->
+                      !own.isEmpty()
+                          && it.status().replicas().orElse(0) == own.size()
+                          && it.status().rollout() == ServiceStatus.Rollout.STEADY)
                   .ifPresent(it -> services.add(it.distribution(own)));
             })
         .orThrow();
@@ -104,9 +103,8 @@ public record StackTaskReader(DockerApiClient api) {
             DockerApiClient.filtered("/services", "label", List.of(label)),
             json ->
                 SwarmStackService.parse(json)
-                    .ifPresent(
-                        service ->
-                            services.put(service.id(), new Owner(service.stack(), service.name()))))
+                    .ifPresent(service ->
+                        services.put(service.id(), new Owner(service.stack(), service.name()))))
         .orThrow();
     return services;
   }
@@ -125,11 +123,9 @@ public record StackTaskReader(DockerApiClient api) {
             DockerApiClient.filtered(TaskListReader.KIND, filter, new TreeSet<>(ids)),
             json ->
                 Optional.ofNullable(services.get(json.path("ServiceID").asText()))
-                    .ifPresent(
-                        owner ->
-                            tasks.add(
-                                new NodeTasks.Item(
-                                    owner.stack(), task(json, owner.service(), hosts)))))
+                    .ifPresent(owner ->
+                        tasks.add(
+                            new NodeTasks.Item(owner.stack(), task(json, owner.service(), hosts)))))
         .orThrow();
     tasks.sort(
         Comparator.comparing(NodeTasks.Item::stack).thenComparing(NodeTasks.Item::task, ORDER));

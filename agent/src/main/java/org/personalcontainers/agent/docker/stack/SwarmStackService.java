@@ -58,13 +58,12 @@ public record SwarmStackService(
     if (!name.startsWith(stack + "_")) {
       return Optional.empty();
     }
-    return InvalidValueException.ifValid(
-            () ->
-                new SwarmStackService(
-                    new StackName(stack),
-                    new ServiceName(name.substring(stack.length() + 1)),
-                    status(service, spec),
-                    service))
+    return InvalidValueException.ifValid(() ->
+            new SwarmStackService(
+                new StackName(stack),
+                new ServiceName(name.substring(stack.length() + 1)),
+                status(service, spec),
+                service))
         .map(it -> it.isScheduled() ? it.idle() : it);
   }
 
@@ -352,10 +351,8 @@ public record SwarmStackService(
         containerSpec()
             .path("Mounts")
             .valueStream()
-            .filter(
-                mount ->
-                    mount.path("Type").asText().equals("bind")
-                        && !mount.path("ReadOnly").asBoolean())
+            .filter(mount ->
+                mount.path("Type").asText().equals("bind") && !mount.path("ReadOnly").asBoolean())
             .map(mount -> mount.path("Source").asText())
             .toList();
     return new TaskDistribution.Service(

@@ -299,15 +299,13 @@ public final class TaskErrors {
           .valueStream()
           .filter(node -> node.path("ID").equals(task.path("NodeID")))
           .findFirst()
-          .map(
-              node ->
-                  ArchitectureConstraints.PLATFORMS.get(
-                      node.at("/Description/Platform/Architecture").asText()))
+          .map(node ->
+              ArchitectureConstraints.PLATFORMS.get(
+                  node.at("/Description/Platform/Architecture").asText()))
           .filter(supported -> Collections.disjoint(supported, manifest.platforms()))
-          .map(
-              supported ->
-                  "wrong architecture: the image is for %s, but the node is %s; use another image, or build it with: docker buildx build --platform %2$s"
-                      .formatted(String.join(", ", manifest.platforms()), supported.getFirst()));
+          .map(supported ->
+              "wrong architecture: the image is for %s, but the node is %s; use another image, or build it with: docker buildx build --platform %2$s"
+                  .formatted(String.join(", ", manifest.platforms()), supported.getFirst()));
     }
   }
 }

@@ -65,12 +65,11 @@ public record CertificateValidityError(Optional<Bound> bound) {
    */
   public boolean appliesAt(Instant now) {
     return bound
-        .filter(
-            value ->
-                switch (value.side()) {
-                  case BEFORE -> now.isBefore(value.at());
-                  case AFTER -> now.isAfter(value.at());
-                })
+        .filter(value ->
+            switch (value.side()) {
+              case BEFORE -> now.isBefore(value.at());
+              case AFTER -> now.isAfter(value.at());
+            })
         .isPresent();
   }
 }

@@ -98,14 +98,13 @@ public final class DockerNetworkMapper {
       return Optional.empty();
     }
     JsonNode addresses = network.path("IPAM").path("Config").path(0);
-    return InvalidValueException.ifValid(
-        () ->
-            new MacvlanNodeConfig(
-                new NetworkName(network.path("Name").asText()),
-                Subnet.parse(addresses.path("Subnet").asText()),
-                new IpAddress(addresses.path("Gateway").asText()),
-                new InterfaceName(network.path("Options").path("parent").asText()),
-                Subnet.parse(addresses.path("IPRange").asText())));
+    return InvalidValueException.ifValid(() ->
+        new MacvlanNodeConfig(
+            new NetworkName(network.path("Name").asText()),
+            Subnet.parse(addresses.path("Subnet").asText()),
+            new IpAddress(addresses.path("Gateway").asText()),
+            new InterfaceName(network.path("Options").path("parent").asText()),
+            Subnet.parse(addresses.path("IPRange").asText())));
   }
 
   static JsonNode createRequest(MacvlanNodeConfig range) {
@@ -141,13 +140,12 @@ public final class DockerNetworkMapper {
             .put("Attachable", overlay.attachable());
     overlay
         .subnet()
-        .ifPresent(
-            subnet ->
-                network
-                    .putObject("IPAM")
-                    .putArray("Config")
-                    .addObject()
-                    .put("Subnet", subnet.toString()));
+        .ifPresent(subnet ->
+            network
+                .putObject("IPAM")
+                .putArray("Config")
+                .addObject()
+                .put("Subnet", subnet.toString()));
     if (overlay.encrypted()) {
       network.withObject("/Options").put("encrypted", "");
     }

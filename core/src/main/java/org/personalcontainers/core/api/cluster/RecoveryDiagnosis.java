@@ -85,9 +85,8 @@ public record RecoveryDiagnosis(
     /** Returns a volume that must be checked before the recovery may start. */
     public Optional<VolumeName> blockingVolume() {
       return volumes.keySet().stream()
-          .filter(
-              name ->
-                  !allowUncheckedVolumes && volumes.get(name) == SurvivingBricks.Outcome.UNKNOWN)
+          .filter(name ->
+              !allowUncheckedVolumes && volumes.get(name) == SurvivingBricks.Outcome.UNKNOWN)
           .findFirst();
     }
 
@@ -101,10 +100,9 @@ public record RecoveryDiagnosis(
           && lostNodes.equals(current.lostNodes)
           && volumes.keySet().equals(current.volumes.keySet())
           && current.volumes.entrySet().stream()
-              .allMatch(
-                  volume ->
-                      volume.getValue() == SurvivingBricks.Outcome.UNKNOWN
-                          || volume.getValue() == volumes.get(volume.getKey()));
+              .allMatch(volume ->
+                  volume.getValue() == SurvivingBricks.Outcome.UNKNOWN
+                      || volume.getValue() == volumes.get(volume.getKey()));
     }
   }
 

@@ -79,13 +79,12 @@ public record TraceEvents(List<Event> traceEvents) {
     return tracks.stream()
         .filter(track -> track.isFreeFor(span))
         .findFirst()
-        .orElseGet(
-            () -> {
-              Track newTrack = new Track(span.lane(), tracks.size() + 1);
-              tracks.add(newTrack);
-              events.add(nameEvent(newTrack));
-              return newTrack;
-            });
+        .orElseGet(() -> {
+          Track newTrack = new Track(span.lane(), tracks.size() + 1);
+          tracks.add(newTrack);
+          events.add(nameEvent(newTrack));
+          return newTrack;
+        });
   }
 
   private static Event nameEvent(Track track) {

@@ -49,13 +49,12 @@ public record StackSource(
   /** Throws {@link InvalidValueException} if the stack is not an app. */
   public AppSpec requireApp(StackName name) {
     return app(name)
-        .orElseThrow(
-            () ->
-                file.isEmpty()
-                    ? new InvalidValueException(
-                        "no such app: " + name, "to list apps, run: pcctl app ls")
-                    : new InvalidValueException(
-                        "stack " + name + " is not an app: it was deployed from " + file,
-                        "edit that file, then run: pcctl stack deploy " + file));
+        .orElseThrow(() ->
+            file.isEmpty()
+                ? new InvalidValueException(
+                    "no such app: " + name, "to list apps, run: pcctl app ls")
+                : new InvalidValueException(
+                    "stack " + name + " is not an app: it was deployed from " + file,
+                    "edit that file, then run: pcctl stack deploy " + file));
   }
 }

@@ -80,12 +80,10 @@ final class ComposeDocumentParser {
       ComposeNode root, String section, BiFunction<ComposeNode, Entry, Optional<T>> parser) {
     Optional<ComposeNode> node = root.child(section);
     return node.map(ComposeNode::entries).orElse(List.of()).stream()
-        .flatMap(
-            entry ->
-                parser
-                    .apply(
-                        new ComposeNode(node.get().path().key(entry.key()), entry.value()), entry)
-                    .stream())
+        .flatMap(entry ->
+            parser
+                .apply(new ComposeNode(node.get().path().key(entry.key()), entry.value()), entry)
+                .stream())
         .toList();
   }
 
@@ -135,11 +133,10 @@ final class ComposeDocumentParser {
         case "file" -> diagnostics.parse(node, LocalFilePath::of).map(ConfigOrSecret.Local::new);
         case "content" ->
             node.scalar()
-                .map(
-                    scalar ->
-                        diagnostics.isSecret(scalar.position())
-                            ? new VariableValue.Secret(scalar.text())
-                            : new VariableValue.Plain(scalar.text()))
+                .map(scalar ->
+                    diagnostics.isSecret(scalar.position())
+                        ? new VariableValue.Secret(scalar.text())
+                        : new VariableValue.Plain(scalar.text()))
                 .map(ConfigOrSecret.Inline::new);
         case "environment" -> variable(node).map(ConfigOrSecret.Inline::new);
         case "external" -> Optional.of(new ConfigOrSecret.External());

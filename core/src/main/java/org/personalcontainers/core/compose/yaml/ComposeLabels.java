@@ -14,11 +14,10 @@ final class ComposeLabels {
     SortedMap<String, String> labels = new TreeMap<>();
     node.map(ComposeNode::entries)
         .orElse(List.of())
-        .forEach(
-            entry ->
-                new ComposeNode(KeyPath.ROOT, entry.value())
-                    .text()
-                    .ifPresent(text -> labels.put(entry.key(), text)));
+        .forEach(entry ->
+            new ComposeNode(KeyPath.ROOT, entry.value())
+                .text()
+                .ifPresent(text -> labels.put(entry.key(), text)));
     node.map(ComposeNode::items).orElse(List.of()).stream()
         .flatMap(item -> item.text().stream())
         .forEach(text -> add(labels, text));
@@ -29,11 +28,10 @@ final class ComposeLabels {
   static ComposeNode find(ComposeNode labels, String name) {
     return labels
         .child(name)
-        .or(
-            () ->
-                labels.items().stream()
-                    .filter(item -> item.text().orElse("").startsWith(name + "="))
-                    .findFirst())
+        .or(() ->
+            labels.items().stream()
+                .filter(item -> item.text().orElse("").startsWith(name + "="))
+                .findFirst())
         .orElse(labels);
   }
 

@@ -105,9 +105,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
           .filter(name -> !name.equals(IngressNetworks.SHARED))
           .forEach(name -> found.add(SharedResource.Kind.NETWORK.named(name)));
       services.file().services().values().stream()
-          .flatMap(
-              service ->
-                  TraefikLabels.foreignAuthAddresses(stack, service.metadata().deployLabels()))
+          .flatMap(service ->
+              TraefikLabels.foreignAuthAddresses(stack, service.metadata().deployLabels()))
           .forEach(address -> found.add(SharedResource.Kind.FORWARD_AUTH.named(address)));
       services.images().values().stream()
           .filter(image -> image.contains("/"))
@@ -118,13 +117,12 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
         mount
             .mount()
             .share()
-            .ifPresent(
-                share -> {
-                  found.add(SharedResource.Kind.SHARE.named(share));
-                  if (!mount.isReadOnly(services.file())) {
-                    found.add(SharedResource.Kind.WRITABLE_SHARE.named(share));
-                  }
-                });
+            .ifPresent(share -> {
+              found.add(SharedResource.Kind.SHARE.named(share));
+              if (!mount.isReadOnly(services.file())) {
+                found.add(SharedResource.Kind.WRITABLE_SHARE.named(share));
+              }
+            });
       }
     }
     return found;
@@ -149,13 +147,11 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   private Stream<String> dnsNames(ComposeNode root, ComposeNode node, ComposeService service) {
     return StackNetworks.used(service).stream()
         .filter(key -> externalNames(root, key).findAny().isPresent())
-        .flatMap(
-            key ->
-                Stream.concat(
-                    Stream.concat(
-                        Stream.of(service.name().value()), text(node, "hostname").stream()),
-                    node.itemsAt("networks", key.value(), "aliases").stream()
-                        .flatMap(alias -> alias.text().stream())))
+        .flatMap(key ->
+            Stream.concat(
+                Stream.concat(Stream.of(service.name().value()), text(node, "hostname").stream()),
+                node.itemsAt("networks", key.value(), "aliases").stream()
+                    .flatMap(alias -> alias.text().stream())))
         .flatMap(name -> dnsNameProblem(name).stream());
   }
 
@@ -175,20 +171,16 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
         .itemsAt("cap_add")
         .forEach(item -> found.add("cap_add: " + item.text().orElse("") + " adds a capability"));
     HostAccessKeys.read(service)
-        .ifPresent(
-            access -> {
-              access
-                  .devices()
-                  .forEach(
-                      device ->
-                          found.add("devices: " + device.source() + " is a device of the host"));
-              access
-                  .lanAddress()
-                  .ifPresent(
-                      address ->
-                          found.add(
-                              "x-lan-address: " + address + " connects it directly to the LAN"));
-            });
+        .ifPresent(access -> {
+          access
+              .devices()
+              .forEach(
+                  device -> found.add("devices: " + device.source() + " is a device of the host"));
+          access
+              .lanAddress()
+              .ifPresent(address ->
+                  found.add("x-lan-address: " + address + " connects it directly to the LAN"));
+        });
     ComposeLabels.of(service.child("sysctls")).keySet().stream()
         .filter(name -> !SAFE_SYSCTL.matcher(name).matches())
         .forEach(name -> found.add("sysctls: " + name + " is not a safe kernel parameter"));
@@ -275,16 +267,13 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   private Optional<String> networkDefinition(ComposeNode network, ResourceName key) {
     if (network.isExternal()) {
       return names(network, key).stream()
-          .filter(
-              name ->
-                  !isClusterOverlay(name)
-                      && (providerOf(name).isEmpty()
-                          || spec.networks().keySet().stream()
-                              .anyMatch(it -> it.value().equals(name))))
-          .filter(
-              name ->
-                  !key.value().equals(IngressNetworks.ISOLATED)
-                      || IngressNetworks.number(name).isEmpty())
+          .filter(name ->
+              !isClusterOverlay(name)
+                  && (providerOf(name).isEmpty()
+                      || spec.networks().keySet().stream().anyMatch(it -> it.value().equals(name))))
+          .filter(name ->
+              !key.value().equals(IngressNetworks.ISOLATED)
+                  || IngressNetworks.number(name).isEmpty())
           .findFirst()
           .map(name -> name + " is not an overlay network from cluster.yml");
     }
@@ -307,10 +296,9 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
 
   private static Stream<String> port(ServicePort port) {
     return port.published().stream()
-        .filter(
-            range ->
-                PortConflictCheck.isReserved(port.protocol(), range)
-                    || INGRESS_PORTS.stream().anyMatch(range::overlaps))
+        .filter(range ->
+            PortConflictCheck.isReserved(port.protocol(), range)
+                || INGRESS_PORTS.stream().anyMatch(range::overlaps))
         .map(range -> "ports: " + range + " takes over a port of the ingress or the host");
   }
 
@@ -326,15 +314,13 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
             .map(ContentHashedName::value)
             .toList();
     return keys.stream()
-        .filter(
-            key ->
-                root.descendant(section, key.value())
-                    .filter(node -> ownNames.containsAll(names(node, key)))
-                    .isEmpty())
-        .map(
-            key ->
-                "%s: %s is external and no cluster secret, or its name does not start with %s_"
-                    .formatted(section, key, stack));
+        .filter(key ->
+            root.descendant(section, key.value())
+                .filter(node -> ownNames.containsAll(names(node, key)))
+                .isEmpty())
+        .map(key ->
+            "%s: %s is external and no cluster secret, or its name does not start with %s_"
+                .formatted(section, key, stack));
   }
 
   private boolean hasForeignName(ComposeNode node) {

@@ -185,12 +185,11 @@ public final class ComposeProject {
             .root()
             .descendant("services", name)
             .filter(it -> it.tree() instanceof Mapping)
-            .orElseThrow(
-                () ->
-                    file.reject(
-                        reference,
-                        source.path() + " has no service " + quoted(name),
-                        "name one of its services"));
+            .orElseThrow(() ->
+                file.reject(
+                    reference,
+                    source.path() + " has no service " + quoted(name),
+                    "name one of its services"));
     Mapping inherited =
         service(
             source,
@@ -220,10 +219,9 @@ public final class ComposeProject {
   private String text(ComposeSource from, ComposeNode node, LocalFilePath path) {
     return reader
         .text(path)
-        .orElseThrow(
-            () ->
-                from.reject(
-                    node, path.display() + " does not exist", "create it, or correct the path"));
+        .orElseThrow(() ->
+            from.reject(
+                node, path.display() + " does not exist", "create it, or correct the path"));
   }
 
   private ComposeSource read(

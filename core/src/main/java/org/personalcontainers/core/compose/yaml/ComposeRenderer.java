@@ -82,17 +82,15 @@ final class ComposeRenderer {
     for (ConfigOrSecret object : file.secrets().values()) {
       secrets
           .clusterSecret(object)
-          .ifPresent(
-              secret ->
-                  services
-                      .computeIfAbsent(secret, _ -> new TreeSet<>())
-                      .addAll(servicesUsingSecret(file, object.key())));
+          .ifPresent(secret ->
+              services
+                  .computeIfAbsent(secret, _ -> new TreeSet<>())
+                  .addAll(servicesUsingSecret(file, object.key())));
     }
     SortedMap<SecretName, SecretReference> references = new TreeMap<>();
-    services.forEach(
-        (secret, users) ->
-            references.put(
-                secret, new SecretReference(SecretReference.placeholder(stack, secret), users)));
+    services.forEach((secret, users) ->
+        references.put(
+            secret, new SecretReference(SecretReference.placeholder(stack, secret), users)));
     return new SecretReferences(references);
   }
 
@@ -249,15 +247,14 @@ final class ComposeRenderer {
       return files
           .find(path)
           .map(content -> EnvFileParser.parse(path.value(), content, overrides))
-          .map(
-              result ->
-                  switch (result) {
-                    case EnvParseResult.Parsed(VariableValues values) -> values;
-                    case EnvParseResult.Invalid(List<FileProblem> errors) -> {
-                      problems.addAll(errors);
-                      yield VariableValues.NONE;
-                    }
-                  })
+          .map(result ->
+              switch (result) {
+                case EnvParseResult.Parsed(VariableValues values) -> values;
+                case EnvParseResult.Invalid(List<FileProblem> errors) -> {
+                  problems.addAll(errors);
+                  yield VariableValues.NONE;
+                }
+              })
           .orElse(VariableValues.NONE);
     }
 

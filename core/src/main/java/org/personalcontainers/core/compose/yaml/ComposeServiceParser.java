@@ -92,10 +92,8 @@ final class ComposeServiceParser {
             parseAll(
                 node.descendant("deploy", "placement", "constraints"),
                 item -> diagnostics.parse(item, ComposeServiceParser::constraint)));
-    return name.flatMap(
-        service ->
-            image.map(
-                found -> new ComposeService(service, found, resources, referenced, metadata)));
+    return name.flatMap(service ->
+        image.map(found -> new ComposeService(service, found, resources, referenced, metadata)));
   }
 
   private Optional<RequiredFile> envFile(ComposeNode node) {
@@ -202,23 +200,21 @@ final class ComposeServiceParser {
     void check(ComposeNode service) {
       Optional<ComposeNode> restart = service.child("restart");
       boolean hasPolicy = service.descendant("deploy", "restart_policy").isPresent();
-      restart.ifPresent(
-          node -> {
-            if (hasPolicy) {
-              warnOverridden(node);
-            } else if (node.hasText("no")) {
-              diagnostics.warn(
-                  node,
-                  "the service is not restarted after a crash, a reboot or the failure of its node",
-                  "remove restart to keep it running; for a one-off task, use deploy: {mode:"
-                      + " replicated-job}");
-            } else {
-              node.scalar()
-                  .ifPresent(
-                      scalar ->
-                          diagnostics.parse(node.path(), scalar, RestartKeyCheck::parsePolicy));
-            }
-          });
+      restart.ifPresent(node -> {
+        if (hasPolicy) {
+          warnOverridden(node);
+        } else if (node.hasText("no")) {
+          diagnostics.warn(
+              node,
+              "the service is not restarted after a crash, a reboot or the failure of its node",
+              "remove restart to keep it running; for a one-off task, use deploy: {mode:"
+                  + " replicated-job}");
+        } else {
+          node.scalar()
+              .ifPresent(
+                  scalar -> diagnostics.parse(node.path(), scalar, RestartKeyCheck::parsePolicy));
+        }
+      });
     }
 
     private void warnOverridden(ComposeNode node) {
@@ -251,12 +247,11 @@ final class ComposeServiceParser {
       service
           .child("labels")
           .filter(labels -> ComposeLabels.of(Optional.of(labels)).containsKey(AutoUpdate.LABEL))
-          .ifPresent(
-              labels ->
-                  diagnostics.warn(
-                      labels,
-                      AutoUpdate.LABEL + " has no effect as a container label",
-                      "move it to deploy: {labels: ...}"));
+          .ifPresent(labels ->
+              diagnostics.warn(
+                  labels,
+                  AutoUpdate.LABEL + " has no effect as a container label",
+                  "move it to deploy: {labels: ...}"));
       service
           .descendant("deploy", "labels")
           .ifPresent(labels -> checkValues(labels, image.flatMap(ImageReference::parse)));

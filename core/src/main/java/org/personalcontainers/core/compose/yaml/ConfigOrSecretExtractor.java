@@ -55,12 +55,11 @@ final class ConfigOrSecretExtractor {
       return document;
     }
     Map<String, Entry> entries = new LinkedHashMap<>(all.get().byKey());
-    objects.forEach(
-        (key, object) ->
-            entries.computeIfPresent(
-                key.value(),
-                (_, entry) ->
-                    new Entry(entry.key(), entry.position(), extract(entry.value(), object))));
+    objects.forEach((key, object) ->
+        entries.computeIfPresent(
+            key.value(),
+            (_, entry) ->
+                new Entry(entry.key(), entry.position(), extract(entry.value(), object))));
     return YamlTreeEdits.with(document, section, YamlTreeEdits.with(all.get(), entries));
   }
 

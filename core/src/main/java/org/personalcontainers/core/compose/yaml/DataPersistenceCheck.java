@@ -61,12 +61,11 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
   void checkMounts(ComposeNode service, List<ServiceMount> mounts) {
     if (mounts.isEmpty()) {
       database(service)
-          .ifPresent(
-              found ->
-                  diagnostics.warn(
-                      service.child("image").orElseThrow(),
-                      found.name() + " has no volume, so its data is deleted with its container",
-                      "mount a named volume at its data directory"));
+          .ifPresent(found ->
+              diagnostics.warn(
+                  service.child("image").orElseThrow(),
+                  found.name() + " has no volume, so its data is deleted with its container",
+                  "mount a named volume at its data directory"));
     }
   }
 

@@ -154,9 +154,8 @@ public final class DeployedFiles {
               ComposeNode.root(edited).descendant(section, object.key().value()).orElseThrow();
           Optional.ofNullable(files.get(path))
               .map(SwarmConfigOrSecret::base64)
-              .or(
-                  () ->
-                      StackCatalogue.file(fileName, path).map(Base64.getEncoder()::encodeToString))
+              .or(() ->
+                  StackCatalogue.file(fileName, path).map(Base64.getEncoder()::encodeToString))
               .ifPresentOrElse(
                   content -> contents.put(path, content),
                   () -> missing.add(node.child("file").orElse(node)));
@@ -235,10 +234,8 @@ public final class DeployedFiles {
             .map(RequiredFile::path)
             .collect(Collectors.toSet());
     return envFiles.stream()
-        .anyMatch(
-            file ->
-                file.use() != RequiredFile.Use.OPTIONAL_ENVIRONMENT
-                    || deployed.contains(file.path()));
+        .anyMatch(file ->
+            file.use() != RequiredFile.Use.OPTIONAL_ENVIRONMENT || deployed.contains(file.path()));
   }
 
   private static FileProblem problem(String file, ComposeNode node) {

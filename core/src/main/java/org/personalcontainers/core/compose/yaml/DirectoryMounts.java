@@ -49,26 +49,22 @@ public final class DirectoryMounts {
         READ_ONLY.matcher(
             mount
                 .text()
-                .orElseGet(
-                    () ->
-                        "%s:%s:%s"
-                            .formatted(
-                                mount.textAt("source").orElse(""),
-                                mount.textAt("target").orElse(""),
-                                mount.textAt("read_only").equals(Optional.of("true"))
-                                    ? "ro"
-                                    : "rw")));
+                .orElseGet(() ->
+                    "%s:%s:%s"
+                        .formatted(
+                            mount.textAt("source").orElse(""),
+                            mount.textAt("target").orElse(""),
+                            mount.textAt("read_only").equals(Optional.of("true")) ? "ro" : "rw")));
     List<String> names =
         parts.matches() ? files.apply(BindSourcePath.of(parts.group(1))) : List.of();
     return names.isEmpty()
         ? Stream.of(mount.tree())
         : names.stream()
-            .map(
-                name ->
-                    YamlTreeEdits.text(
-                        mount.tree().position(),
-                        "%1$s/%3$s:%2$s/%3$s:ro"
-                            .formatted(parts.group(1), parts.group(2), name.replace("$", "$$"))
-                            .replace("//", "/")));
+            .map(name ->
+                YamlTreeEdits.text(
+                    mount.tree().position(),
+                    "%1$s/%3$s:%2$s/%3$s:ro"
+                        .formatted(parts.group(1), parts.group(2), name.replace("$", "$$"))
+                        .replace("//", "/")));
   }
 }

@@ -126,15 +126,13 @@ final class DomainRoutes {
     List<YamlNode> kept =
         new ComposeNode(KeyPath.ROOT, service)
             .itemsAt(PORTS).stream()
-                .filter(
-                    port ->
-                        tcpPort(port)
-                            .filter(
-                                it ->
-                                    it.group(2).equals(routed)
-                                        || "80".equals(it.group(1))
-                                        || "443".equals(it.group(1)))
-                            .isEmpty())
+                .filter(port ->
+                    tcpPort(port)
+                        .filter(it ->
+                            it.group(2).equals(routed)
+                                || "80".equals(it.group(1))
+                                || "443".equals(it.group(1)))
+                        .isEmpty())
                 .map(ComposeNode::tree)
                 .toList();
     return kept.isEmpty()
@@ -146,13 +144,12 @@ final class DomainRoutes {
   private static Optional<Matcher> tcpPort(ComposeNode port) {
     String text =
         port.text()
-            .orElseGet(
-                () ->
-                    "%s:%s/%s"
-                        .formatted(
-                            port.textAt("published").orElse(""),
-                            port.textAt("target").orElse(""),
-                            port.textAt("protocol").orElse("tcp")));
+            .orElseGet(() ->
+                "%s:%s/%s"
+                    .formatted(
+                        port.textAt("published").orElse(""),
+                        port.textAt("target").orElse(""),
+                        port.textAt("protocol").orElse("tcp")));
     return Optional.of(text)
         .filter(it -> it.length() <= 100)
         .map(TCP_PORT::matcher)

@@ -50,14 +50,13 @@ public final class ExternalReferences {
         .flatMap(service -> used.apply(service).stream())
         .distinct()
         .flatMap(key -> definitions.flatMap(all -> all.entry(key.value())).stream())
-        .flatMap(
-            entry -> {
-              KeyPath path = KeyPath.ROOT.key(section).key(entry.key());
-              return externalName(new ComposeNode(path, entry.value()), entry.key())
-                  .map(name -> new ExternalResource(kind, name))
-                  .map(resource -> new Reference(resource, path, entry.position()))
-                  .stream();
-            });
+        .flatMap(entry -> {
+          KeyPath path = KeyPath.ROOT.key(section).key(entry.key());
+          return externalName(new ComposeNode(path, entry.value()), entry.key())
+              .map(name -> new ExternalResource(kind, name))
+              .map(resource -> new Reference(resource, path, entry.position()))
+              .stream();
+        });
   }
 
   /** Returns the name in the swarm, or empty if the definition is not external. */
@@ -65,13 +64,12 @@ public final class ExternalReferences {
     return definition
         .child("external")
         .filter(external -> !external.hasText("false"))
-        .map(
-            external ->
-                external
-                    .child("name")
-                    .or(() -> definition.child("name"))
-                    .flatMap(ComposeNode::text)
-                    .filter(name -> !name.isEmpty())
-                    .orElse(key));
+        .map(external ->
+            external
+                .child("name")
+                .or(() -> definition.child("name"))
+                .flatMap(ComposeNode::text)
+                .filter(name -> !name.isEmpty())
+                .orElse(key));
   }
 }

@@ -140,9 +140,8 @@ public final class HostAccessKeys {
     SortedMap<ServiceName, HostAccess> all = new TreeMap<>();
     if (stack.compose().contains(DEVICES) || stack.compose().contains(LAN_ADDRESS)) {
       ComposeYaml.services(stack)
-          .forEach(
-              service ->
-                  service.resources().hostAccess().ifPresent(it -> all.put(service.name(), it)));
+          .forEach(service ->
+              service.resources().hostAccess().ifPresent(it -> all.put(service.name(), it)));
     }
     return all;
   }
@@ -150,13 +149,12 @@ public final class HostAccessKeys {
   /** Replaces the keys with the mount of the grant, and a constraint on the nodes that have it. */
   static Mapping forDocker(ComposeNode node, Mapping service) {
     return read(node)
-        .map(
-            access ->
-                YamlTreeEdits.update(
-                    YamlTreeEdits.withItem(
-                        remove(service), "volumes", access.grantFile() + ":/.host-access:ro"),
-                    "deploy",
-                    deploy -> ComposeYaml.addConstraint(deploy, access.constraint())))
+        .map(access ->
+            YamlTreeEdits.update(
+                YamlTreeEdits.withItem(
+                    remove(service), "volumes", access.grantFile() + ":/.host-access:ro"),
+                "deploy",
+                deploy -> ComposeYaml.addConstraint(deploy, access.constraint())))
         .orElse(service);
   }
 }

@@ -34,9 +34,8 @@ public final class ImportedImages {
               return items.stream()
                   .filter(item -> item.startsWith(prefix))
                   .findFirst()
-                  .map(
-                      item ->
-                          YamlTreeEdits.text(service.position(), item.substring(prefix.length())))
+                  .map(item ->
+                      YamlTreeEdits.text(service.position(), item.substring(prefix.length())))
                   .map(image -> YamlTreeEdits.with(service, "image", image))
                   .orElse(service);
             });

@@ -105,10 +105,9 @@ public final class IpvsFallback {
     boolean hasData =
         new RenderedServices(file).hasNamedVolume(name)
             || service.resources().mounts().stream()
-                .anyMatch(
-                    mount ->
-                        mount instanceof ServiceMount.HostBind
-                            || mount instanceof ServiceMount.LocalBind);
+                .anyMatch(mount ->
+                    mount instanceof ServiceMount.HostBind
+                        || mount instanceof ServiceMount.LocalBind);
     return replicas(name) > 1 && hasData
         ? Optional.of("its replicas share a mount and a published port")
         : Optional.empty();
@@ -137,13 +136,12 @@ public final class IpvsFallback {
 
   private static Stream<ServicePort> hostPorts(ServicePort port) {
     return IntStream.range(0, count(port))
-        .mapToObj(
-            i ->
-                new ServicePort(
-                    port.published().map(range -> portAt(range, i)),
-                    portAt(port.target(), i),
-                    port.protocol(),
-                    Mode.HOST));
+        .mapToObj(i ->
+            new ServicePort(
+                port.published().map(range -> portAt(range, i)),
+                portAt(port.target(), i),
+                port.protocol(),
+                Mode.HOST));
   }
 
   /** Several published ports can have the same target. */

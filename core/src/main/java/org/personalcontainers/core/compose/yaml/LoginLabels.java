@@ -53,25 +53,23 @@ public final class LoginLabels {
     service
         .child("labels")
         .filter(labels -> ComposeLabels.of(Optional.of(labels)).containsKey(LABEL))
-        .ifPresent(
-            labels ->
-                diagnostics.reject(
-                    labels,
-                    LABEL + " has no effect on a container",
-                    "move it to deploy: {labels: ...}"));
+        .ifPresent(labels ->
+            diagnostics.reject(
+                labels,
+                LABEL + " has no effect on a container",
+                "move it to deploy: {labels: ...}"));
     service
         .descendant("deploy", "labels")
-        .ifPresent(
-            node -> {
-              SortedMap<String, String> labels = ComposeLabels.of(Optional.of(node));
-              if (!Set.of("", AccessChange.CLUSTER, IF_AVAILABLE)
-                  .contains(labels.getOrDefault(LABEL, ""))) {
-                diagnostics.reject(
-                    ComposeLabels.find(node, LABEL),
-                    "invalid value of " + LABEL,
-                    "use cluster, or remove the label");
-              }
-            });
+        .ifPresent(node -> {
+          SortedMap<String, String> labels = ComposeLabels.of(Optional.of(node));
+          if (!Set.of("", AccessChange.CLUSTER, IF_AVAILABLE)
+              .contains(labels.getOrDefault(LABEL, ""))) {
+            diagnostics.reject(
+                ComposeLabels.find(node, LABEL),
+                "invalid value of " + LABEL,
+                "use cluster, or remove the label");
+          }
+        });
   }
 
   /**

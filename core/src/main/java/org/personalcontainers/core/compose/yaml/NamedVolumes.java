@@ -59,10 +59,9 @@ public final class NamedVolumes {
 
     private boolean isLinkedTo(VolumeMount other) {
       return mounts.stream()
-          .anyMatch(
-              mount ->
-                  mount.volume().equals(other.volume())
-                      || mount.service().name().equals(other.service().name()));
+          .anyMatch(mount ->
+              mount.volume().equals(other.volume())
+                  || mount.service().name().equals(other.service().name()));
     }
   }
 

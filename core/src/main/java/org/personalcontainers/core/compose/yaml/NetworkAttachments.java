@@ -52,10 +52,9 @@ public final class NetworkAttachments {
             .toList();
     List<String> routed =
         all.stream()
-            .filter(
-                name ->
-                    TraefikLabels.isEnabled(
-                        ComposeLabels.of(root.descendant("services", name, "deploy", "labels"))))
+            .filter(name ->
+                TraefikLabels.isEnabled(
+                    ComposeLabels.of(root.descendant("services", name, "deploy", "labels"))))
             .toList();
     Mapping result = document;
     for (String network : networks) {
@@ -116,11 +115,10 @@ public final class NetworkAttachments {
   public static List<String> sharedNetworks(ComposeFile file, ComposeService service) {
     return StackNetworks.used(service).stream()
         .filter(key -> !key.value().equals(IngressNetworks.ISOLATED))
-        .flatMap(
-            key ->
-                ExternalReferences.externalName(
-                    new ComposeNode(KeyPath.ROOT, StackNetworks.network(file, key)), key.value())
-                    .stream())
+        .flatMap(key ->
+            ExternalReferences.externalName(
+                new ComposeNode(KeyPath.ROOT, StackNetworks.network(file, key)), key.value())
+                .stream())
         .toList();
   }
 
@@ -186,16 +184,12 @@ public final class NetworkAttachments {
 
   private static int configuredSize(ComposeService ingress) {
     return Optional.ofNullable(ingress.metadata().deployLabels().get(POOL_SIZE_LABEL))
-        .map(
-            text ->
-                IngressNetworks.number(IngressNetworks.POOL_PREFIX + text)
-                    .orElseThrow(
-                        () ->
-                            new InvalidValueException(
-                                "invalid number of app networks "
-                                    + InvalidValueException.quoted(text),
-                                "set APP_NETWORKS to a number from 1 to "
-                                    + IngressNetworks.MAX_POOL_SIZE)))
+        .map(text ->
+            IngressNetworks.number(IngressNetworks.POOL_PREFIX + text)
+                .orElseThrow(() ->
+                    new InvalidValueException(
+                        "invalid number of app networks " + InvalidValueException.quoted(text),
+                        "set APP_NETWORKS to a number from 1 to " + IngressNetworks.MAX_POOL_SIZE)))
         .orElse(IngressNetworks.DEFAULT_POOL_SIZE);
   }
 
@@ -207,15 +201,14 @@ public final class NetworkAttachments {
     return Optional.of(rendered)
         .filter(it -> it.compose().contains(IngressNetworks.POOL_PREFIX))
         .flatMap(ComposeYaml::parse)
-        .flatMap(
-            file ->
-                StackCatalogue.INGRESS_STACKS.contains(stack)
-                    ? file.networks().stream()
-                        .flatMap(key -> IngressNetworks.number(key.value()).stream())
-                        .max(Integer::compare)
-                    : ComposeNode.root(file)
-                        .textAt(NETWORKS, IngressNetworks.ISOLATED, "name")
-                        .filter(_ -> needsPoolNetwork(file))
-                        .flatMap(IngressNetworks::number));
+        .flatMap(file ->
+            StackCatalogue.INGRESS_STACKS.contains(stack)
+                ? file.networks().stream()
+                    .flatMap(key -> IngressNetworks.number(key.value()).stream())
+                    .max(Integer::compare)
+                : ComposeNode.root(file)
+                    .textAt(NETWORKS, IngressNetworks.ISOLATED, "name")
+                    .filter(_ -> needsPoolNetwork(file))
+                    .flatMap(IngressNetworks::number));
   }
 }

@@ -106,17 +106,16 @@ final class NetworkKeyTranslator {
       return service;
     }
     Map<String, Entry> attachments = attachments(node);
-    attachments.replaceAll(
-        (key, entry) -> {
-          if (!(entry.value() instanceof Mapping options) || isPredefined(key)) {
-            return entry;
-          }
-          Mapping result = options;
-          for (String name : names) {
-            result = YamlTreeEdits.withItem(result, "aliases", name);
-          }
-          return new Entry(key, entry.position(), result);
-        });
+    attachments.replaceAll((key, entry) -> {
+      if (!(entry.value() instanceof Mapping options) || isPredefined(key)) {
+        return entry;
+      }
+      Mapping result = options;
+      for (String name : names) {
+        result = YamlTreeEdits.withItem(result, "aliases", name);
+      }
+      return new Entry(key, entry.position(), result);
+    });
     return YamlTreeEdits.with(
         service, NETWORKS, new Mapping(service.position(), attachments, Extent.COMPLETE));
   }
@@ -172,12 +171,11 @@ final class NetworkKeyTranslator {
   private YamlNode withoutHostIp(ComposeNode port) {
     port.child(HOST_IP)
         .filter(address -> !address.hasText("0.0.0.0") && !address.hasText("::"))
-        .ifPresent(
-            address ->
-                diagnostics.reject(
-                    address,
-                    UnsupportedKeys.HOST_ADDRESS.message(),
-                    UnsupportedKeys.HOST_ADDRESS.remedy()));
+        .ifPresent(address ->
+            diagnostics.reject(
+                address,
+                UnsupportedKeys.HOST_ADDRESS.message(),
+                UnsupportedKeys.HOST_ADDRESS.remedy()));
     return port.tree() instanceof Mapping mapping
         ? YamlTreeEdits.without(mapping, HOST_IP)
         : port.tree();

@@ -34,19 +34,18 @@ final class OnlyIfFilter {
     Map<String, Entry> result = new LinkedHashMap<>();
     section
         .byKey()
-        .forEach(
-            (name, entry) -> {
-              if (!(entry.value() instanceof YamlNode.Mapping definition)) {
-                result.put(name, entry);
-              } else if (isEnabled(definition)) {
-                result.put(
-                    name,
-                    new Entry(
-                        entry.key(),
-                        entry.position(),
-                        YamlTreeEdits.without(YamlTreeEdits.without(definition, KEY), UNLESS)));
-              }
-            });
+        .forEach((name, entry) -> {
+          if (!(entry.value() instanceof YamlNode.Mapping definition)) {
+            result.put(name, entry);
+          } else if (isEnabled(definition)) {
+            result.put(
+                name,
+                new Entry(
+                    entry.key(),
+                    entry.position(),
+                    YamlTreeEdits.without(YamlTreeEdits.without(definition, KEY), UNLESS)));
+          }
+        });
     return YamlTreeEdits.with(section, result);
   }
 

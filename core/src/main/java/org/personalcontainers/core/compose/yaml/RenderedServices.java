@@ -92,16 +92,14 @@ public record RenderedServices(ComposeFile file) {
    */
   public Optional<Duration> longestStartPeriod() {
     return file.services().keySet().stream()
-        .flatMap(
-            service ->
-                ComposeNode.root(file)
-                    .textAt("services", service.value(), "healthcheck", "start_period")
-                    .map(
-                        text ->
-                            DatabaseDefaults.isDatabase(file, service)
-                                ? DatabaseEngine.START_TIMEOUT.toSeconds()
-                                : seconds(text) * replicas(service).orElse(1))
-                    .stream())
+        .flatMap(service ->
+            ComposeNode.root(file)
+                .textAt("services", service.value(), "healthcheck", "start_period")
+                .map(text ->
+                    DatabaseDefaults.isDatabase(file, service)
+                        ? DatabaseEngine.START_TIMEOUT.toSeconds()
+                        : seconds(text) * replicas(service).orElse(1))
+                .stream())
         .max(Comparator.naturalOrder())
         .map(seconds -> Duration.ofSeconds(Math.min(Math.round(seconds), Integer.MAX_VALUE)));
   }
@@ -110,14 +108,13 @@ public record RenderedServices(ComposeFile file) {
     return DURATION_PART
         .matcher(duration)
         .results()
-        .mapToDouble(
-            part ->
-                Double.parseDouble(part.group(1))
-                    * switch (part.group(2)) {
-                      case "h" -> 3600;
-                      case "m" -> 60;
-                      default -> 1;
-                    })
+        .mapToDouble(part ->
+            Double.parseDouble(part.group(1))
+                * switch (part.group(2)) {
+                  case "h" -> 3600;
+                  case "m" -> 60;
+                  default -> 1;
+                })
         .sum();
   }
 
@@ -199,10 +196,8 @@ public record RenderedServices(ComposeFile file) {
     YamlNode.Mapping withImage =
         change
             .image()
-            .map(
-                image ->
-                    YamlTreeEdits.with(
-                        service, "image", YamlTreeEdits.text(service.position(), image)))
+            .map(image ->
+                YamlTreeEdits.with(service, "image", YamlTreeEdits.text(service.position(), image)))
             .orElse(service);
     YamlNode.Mapping withRestart =
         change

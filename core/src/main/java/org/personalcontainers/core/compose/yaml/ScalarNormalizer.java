@@ -51,9 +51,8 @@ record ScalarNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostic
 
   Optional<YamlNode> normalize(KeyPath path, ValueSchema.OneOf oneOf, YamlNode.Scalar scalar) {
     return interpolate(path, scalar)
-        .flatMap(
-            interpolated ->
-                diagnostics.parse(path, interpolated, text -> requireChoice(text, oneOf)))
+        .flatMap(interpolated ->
+            diagnostics.parse(path, interpolated, text -> requireChoice(text, oneOf)))
         .map(text -> text(scalar, text));
   }
 
@@ -83,9 +82,8 @@ record ScalarNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostic
     if (value.isPresent() && value.get() instanceof VariableValue.Secret) {
       diagnostics.markSecret(scalar.position());
     }
-    return value.map(
-        interpolated ->
-            new YamlNode.Scalar(scalar.position(), interpolated.reveal(), scalar.style()));
+    return value.map(interpolated ->
+        new YamlNode.Scalar(scalar.position(), interpolated.reveal(), scalar.style()));
   }
 
   private Optional<YamlNode> convert(KeyPath path, ScalarType type, YamlNode.Scalar scalar) {

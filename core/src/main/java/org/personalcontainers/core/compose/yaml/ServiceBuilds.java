@@ -78,9 +78,8 @@ public final class ServiceBuilds {
     List.of("target", "network")
         .forEach(key -> text.apply(key).ifPresent(value -> options.add("--" + key + "=" + value)));
     ComposeLabels.of(build.child("args"))
-        .forEach(
-            (name, value) ->
-                options.add("--build-arg=" + name + (value.isEmpty() ? "" : "=" + value)));
+        .forEach((name, value) ->
+            options.add("--build-arg=" + name + (value.isEmpty() ? "" : "=" + value)));
     ComposeLabels.of(build.child("labels"))
         .forEach((name, value) -> options.add("--label=" + name + "=" + value));
     return new Build(

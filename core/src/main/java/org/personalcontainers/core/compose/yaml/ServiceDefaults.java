@@ -111,10 +111,9 @@ final class ServiceDefaults {
     return new ComposeNode(KeyPath.ROOT, deploy)
         .itemsAt("placement", "constraints").stream()
             .flatMap(constraint -> constraint.text().stream())
-            .anyMatch(
-                constraint ->
-                    constraint.contains(BlockVolumeName.LABEL_PREFIX)
-                        || constraint.contains(ShareName.LABEL_PREFIX));
+            .anyMatch(constraint ->
+                constraint.contains(BlockVolumeName.LABEL_PREFIX)
+                    || constraint.contains(ShareName.LABEL_PREFIX));
   }
 
   /**

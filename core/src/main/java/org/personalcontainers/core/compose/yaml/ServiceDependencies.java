@@ -41,14 +41,13 @@ public final class ServiceDependencies {
     List<ServiceName> databases =
         all.keySet().stream().filter(name -> DatabaseDefaults.isDatabase(file, name)).toList();
     for (ServiceName database : databases) {
-      all.forEach(
-          (name, dependencies) -> {
-            if (!databases.contains(name)
-                && dependencies.stream().noneMatch(it -> it.service().equals(database))
-                && path(all, database, name, new HashSet<>()).isEmpty()) {
-              dependencies.add(new ServiceDependency(database, Condition.HEALTHY, false));
-            }
-          });
+      all.forEach((name, dependencies) -> {
+        if (!databases.contains(name)
+            && dependencies.stream().noneMatch(it -> it.service().equals(database))
+            && path(all, database, name, new HashSet<>()).isEmpty()) {
+          dependencies.add(new ServiceDependency(database, Condition.HEALTHY, false));
+        }
+      });
     }
     all.values().removeIf(List::isEmpty);
     // Scaling to 0 must work while a dependency is broken.
@@ -64,12 +63,11 @@ public final class ServiceDependencies {
   /** Omits the services that the file does not have. */
   private static List<ServiceDependency> declared(ComposeNode root, String service) {
     return root.descendant("services", service, KEY).stream()
-        .flatMap(
-            all ->
-                all.names().stream()
-                    .flatMap(name -> name.text().stream())
-                    .filter(name -> root.descendant("services", name).isPresent())
-                    .flatMap(name -> dependency(all, name).stream()))
+        .flatMap(all ->
+            all.names().stream()
+                .flatMap(name -> name.text().stream())
+                .filter(name -> root.descendant("services", name).isPresent())
+                .flatMap(name -> dependency(all, name).stream()))
         .toList();
   }
 

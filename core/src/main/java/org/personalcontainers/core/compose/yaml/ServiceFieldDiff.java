@@ -94,9 +94,8 @@ public record ServiceFieldDiff(Version before, Version after) {
     ServiceFieldDiff diff = new ServiceFieldDiff(version, version);
     return fields(version.document, service).entrySet().stream()
         .filter(field -> field.getKey().matches(MAIN_FIELDS))
-        .map(
-            field ->
-                diff.change(service, field.getKey(), Optional.empty(), item(field.getValue(), 0)))
+        .map(field ->
+            diff.change(service, field.getKey(), Optional.empty(), item(field.getValue(), 0)))
         .toList();
   }
 
@@ -125,13 +124,12 @@ public record ServiceFieldDiff(Version before, Version after) {
     SortedMap<String, List<String>> fields = new TreeMap<>();
     document
         .descendant("services", service.value())
-        .ifPresent(
-            node -> {
-              children(node).forEach(child -> collect(document, key(child), child, fields));
-              // Our default order depends on the mounts, so it can disappear as a side effect.
-              fields.putIfAbsent("deploy.update_config.order", List.of("stop-first"));
-              describeDatabaseDefaults(node, fields);
-            });
+        .ifPresent(node -> {
+          children(node).forEach(child -> collect(document, key(child), child, fields));
+          // Our default order depends on the mounts, so it can disappear as a side effect.
+          fields.putIfAbsent("deploy.update_config.order", List.of("stop-first"));
+          describeDatabaseDefaults(node, fields);
+        });
     return fields;
   }
 
@@ -256,12 +254,11 @@ public record ServiceFieldDiff(Version before, Version after) {
       source = new ComposeNode(KeyPath.ROOT, ComposeYaml.tree(text));
       values
           .byName()
-          .forEach(
-              (name, value) ->
-                  (value instanceof VariableValue.Secret || name.isLikelySecret()
-                          ? secrets
-                          : undeclared)
-                      .put(name, value.reveal()));
+          .forEach((name, value) ->
+              (value instanceof VariableValue.Secret || name.isLikelySecret()
+                      ? secrets
+                      : undeclared)
+                  .put(name, value.reveal()));
       for (StackSetting setting : ComposeYaml.settings(text, values)) {
         undeclared.remove(setting.name());
         if (setting.isSecret() || setting.kind() == StackSetting.Kind.LOGIN) {
@@ -316,10 +313,9 @@ public record ServiceFieldDiff(Version before, Version after) {
         Map<VariableName, String> variables, ServiceName service, String field, String value) {
       return variables.entrySet().stream()
           .filter(variable -> !variable.getValue().isEmpty() && value.contains(variable.getValue()))
-          .anyMatch(
-              variable ->
-                  variable.getValue().length() >= DISTINCTIVE_LENGTH
-                      || words(service, field).contains(variable.getKey().value()));
+          .anyMatch(variable ->
+              variable.getValue().length() >= DISTINCTIVE_LENGTH
+                  || words(service, field).contains(variable.getKey().value()));
     }
 
     /**

@@ -92,12 +92,11 @@ record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {
         .ifPresent(it -> labels.put(JobSchedule.ZONE_LABEL, it.value()));
     for (String key : List.of("mode", "replicas", "restart_policy", "update_config")) {
       node.descendant("deploy", key)
-          .ifPresent(
-              it ->
-                  diagnostics.reject(
-                      it,
-                      key + " cannot be used with " + SCHEDULE,
-                      "remove it; each run is one task, which is not restarted"));
+          .ifPresent(it ->
+              diagnostics.reject(
+                  it,
+                  key + " cannot be used with " + SCHEDULE,
+                  "remove it; each run is one task, which is not restarted"));
     }
     return YamlTreeEdits.update(
         YamlTreeEdits.without(YamlTreeEdits.without(service, SCHEDULE), "restart"),

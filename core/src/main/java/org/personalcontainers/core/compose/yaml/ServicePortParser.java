@@ -114,10 +114,8 @@ record ServicePortParser(ComposeDiagnostics diagnostics) {
     if (node.child("target").isEmpty()) {
       diagnostics.reject(node, "target is missing", "add the container port, such as target: 80");
     }
-    return target.map(
-        port ->
-            new ServicePort(
-                published, port, protocol.orElse(Protocol.TCP), mode.orElse(Mode.INGRESS)));
+    return target.map(port ->
+        new ServicePort(published, port, protocol.orElse(Protocol.TCP), mode.orElse(Mode.INGRESS)));
   }
 
   private Optional<Range> parseRange(ComposeNode node) {

@@ -46,16 +46,14 @@ final class StackSettingsParser {
     KeyPath path = KeyPath.ROOT.key(KEY);
     document
         .entry(KEY)
-        .flatMap(
-            entry ->
-                new ComposeNormalizer(interpolator, diagnostics)
-                    .normalize(path, ComposeSchema.SETTINGS, entry.value()))
+        .flatMap(entry ->
+            new ComposeNormalizer(interpolator, diagnostics)
+                .normalize(path, ComposeSchema.SETTINGS, entry.value()))
         .map(tree -> new ComposeNode(path, tree))
-        .ifPresent(
-            section ->
-                section
-                    .entries()
-                    .forEach(entry -> parse(entry, section.child(entry.key()).orElseThrow())));
+        .ifPresent(section ->
+            section
+                .entries()
+                .forEach(entry -> parse(entry, section.child(entry.key()).orElseThrow())));
   }
 
   private void parse(Entry entry, ComposeNode node) {
@@ -113,15 +111,14 @@ final class StackSettingsParser {
   /** Normalizes the given values by setting type and adds the defaults for missing ones. */
   VariableValues applyTo(VariableValues provided) {
     SortedMap<VariableName, VariableValue> values = new TreeMap<>(provided.byName());
-    settings.forEach(
-        (setting, node) -> {
-          Optional<String> text = provided.find(setting.name()).map(VariableValue::reveal);
-          if (validate(setting, text, node, setting.name().value())) {
-            text.map(setting::parse)
-                .or(setting::defaultValue)
-                .ifPresent(value -> values.put(setting.name(), value));
-          }
-        });
+    settings.forEach((setting, node) -> {
+      Optional<String> text = provided.find(setting.name()).map(VariableValue::reveal);
+      if (validate(setting, text, node, setting.name().value())) {
+        text.map(setting::parse)
+            .or(setting::defaultValue)
+            .ifPresent(value -> values.put(setting.name(), value));
+      }
+    });
     settings().stream()
         .filter(StackSetting::isPassword)
         .forEach(password -> addPlaceholders(password, values));

@@ -37,9 +37,8 @@ public final class UnknownSettingCheck {
 
   private static void check(StackSpec stack, ParseContext context) {
     StackCatalogue.find(stack.name().value())
-        .map(
-            file ->
-                ComposeYaml.settings(new String(file, StandardCharsets.UTF_8), VariableValues.NONE))
+        .map(file ->
+            ComposeYaml.settings(new String(file, StandardCharsets.UTF_8), VariableValues.NONE))
         .ifPresent(settings -> check(stack, settings, context));
   }
 

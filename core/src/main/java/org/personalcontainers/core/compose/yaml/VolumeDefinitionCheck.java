@@ -21,12 +21,11 @@ public final class VolumeDefinitionCheck {
     Optional<ComposeNode> storage = volume.child(VolumeMount.STORAGE_KEY);
     storage
         .filter(_ -> volume.isExternal() || VolumeMount.hasDriver(volume))
-        .ifPresent(
-            node ->
-                diagnostics.reject(
-                    node,
-                    "x-storage cannot be combined with external, driver or driver_opts",
-                    "remove x-storage, or the other key"));
+        .ifPresent(node ->
+            diagnostics.reject(
+                node,
+                "x-storage cannot be combined with external, driver or driver_opts",
+                "remove x-storage, or the other key"));
     for (String key : List.of(VolumeMount.SIZE_KEY, VolumeMount.INITIAL_SIZE_KEY)) {
       for (ComposeNode size : volume.child(key).stream().toList()) {
         if (bytes(size) < MIN_BYTES) {
@@ -51,12 +50,11 @@ public final class VolumeDefinitionCheck {
     volume
         .child(VolumeMount.INITIAL_SIZE_KEY)
         .filter(size -> bytes(size) > limit)
-        .ifPresent(
-            size ->
-                diagnostics.reject(
-                    size,
-                    "the initial size exceeds the volume's limit of " + (limit >> 20) + "M",
-                    "lower it, or raise x-size"));
+        .ifPresent(size ->
+            diagnostics.reject(
+                size,
+                "the initial size exceeds the volume's limit of " + (limit >> 20) + "M",
+                "lower it, or raise x-size"));
   }
 
   private static long bytes(ComposeNode size) {
@@ -71,23 +69,20 @@ public final class VolumeDefinitionCheck {
     List<VolumeMount> mounts = VolumeMount.all(file, stack);
     Stream<HostPath> devices =
         ComposeNode.root(file).children("volumes").stream()
-            .flatMap(
-                volume ->
-                    volume.textAt("driver_opts", "device").flatMap(VolumeMount::hostPath).stream());
+            .flatMap(volume ->
+                volume.textAt("driver_opts", "device").flatMap(VolumeMount::hostPath).stream());
     return Stream.concat(
             mounts.stream()
                 .filter(mount -> mount.kind() == StorageKind.BLOCK)
-                .map(
-                    mount ->
-                        "volume %s.block: names that end with .block are reserved for block volumes"
-                            .formatted(mount.volume())),
+                .map(mount ->
+                    "volume %s.block: names that end with .block are reserved for block volumes"
+                        .formatted(mount.volume())),
             Stream.concat(devices, mounts.stream().flatMap(mount -> mount.directory().stream()))
-                .filter(
-                    path ->
-                        path.isWithin(BlockVolumeName.STORE_MOUNT)
-                            || path.isWithin(BlockVolumeName.CLIENT_ROOT)
-                            || path.isWithin(BlockVolumeName.MOUNT_ROOT)
-                            || path.isWithin(HostAccess.GRANTS))
+                .filter(path ->
+                    path.isWithin(BlockVolumeName.STORE_MOUNT)
+                        || path.isWithin(BlockVolumeName.CLIENT_ROOT)
+                        || path.isWithin(BlockVolumeName.MOUNT_ROOT)
+                        || path.isWithin(HostAccess.GRANTS))
                 .map(path -> path + " is reserved for the cluster and cannot be mounted"))
         .distinct()
         .toList();

@@ -90,20 +90,17 @@ public record VolumeMount(
           key.map(found -> named(file, stack, service, index, found));
       case ServiceMount.HostBind(String source, _) ->
           hostPath(source)
-              .map(
-                  path ->
-                      new VolumeMount(
-                          service,
-                          index,
-                          nameOf(stack, path),
-                          StorageKind.SHARED,
-                          path.value().endsWith(SHARED_SUFFIX)
-                              ? Definition.MANAGED
-                              : Definition.PATH,
-                          Optional.of(path),
-                          Optional.empty(),
-                          Optional.empty(),
-                          Optional.empty()));
+              .map(path ->
+                  new VolumeMount(
+                      service,
+                      index,
+                      nameOf(stack, path),
+                      StorageKind.SHARED,
+                      path.value().endsWith(SHARED_SUFFIX) ? Definition.MANAGED : Definition.PATH,
+                      Optional.of(path),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Optional.empty()));
       case ServiceMount.LocalBind _, ServiceMount.Ephemeral _ -> Optional.empty();
     };
   }
@@ -200,8 +197,7 @@ public record VolumeMount(
   /** Returns whether one of the two mounts is a directory inside the other. */
   public boolean isNestedWith(VolumeMount other) {
     return directory.stream()
-        .anyMatch(
-            own ->
-                other.directory.filter(path -> path.isBelow(own) || own.isBelow(path)).isPresent());
+        .anyMatch(own ->
+            other.directory.filter(path -> path.isBelow(own) || own.isBelow(path)).isPresent());
   }
 }

@@ -112,13 +112,12 @@ final class YamlTreeEdits {
       return document;
     }
     Map<String, Entry> entries = new LinkedHashMap<>(services.get().byKey());
-    entries.replaceAll(
-        (name, entry) -> {
-          ComposeNode node = new ComposeNode(KeyPath.ROOT.key("services").key(name), entry.value());
-          return entry.value() instanceof Mapping service
-              ? new Entry(name, entry.position(), change.apply(node, service))
-              : entry;
-        });
+    entries.replaceAll((name, entry) -> {
+      ComposeNode node = new ComposeNode(KeyPath.ROOT.key("services").key(name), entry.value());
+      return entry.value() instanceof Mapping service
+          ? new Entry(name, entry.position(), change.apply(node, service))
+          : entry;
+    });
     return with(document, "services", with(services.get(), entries));
   }
 
@@ -168,10 +167,9 @@ final class YamlTreeEdits {
 
   private static Mapping withEntries(Mapping child, Map<String, String> settings) {
     Map<String, Entry> entries = new LinkedHashMap<>(child.byKey());
-    settings.forEach(
-        (name, value) ->
-            entries.putIfAbsent(
-                name, new Entry(name, child.position(), text(child.position(), value))));
+    settings.forEach((name, value) ->
+        entries.putIfAbsent(
+            name, new Entry(name, child.position(), text(child.position(), value))));
     return with(child, entries);
   }
 
@@ -184,12 +182,11 @@ final class YamlTreeEdits {
       }
     }
     List<YamlNode> items = new ArrayList<>(sequence.items());
-    settings.forEach(
-        (name, value) -> {
-          if (!existing.contains(name)) {
-            items.add(text(sequence.position(), name + "=" + value));
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (!existing.contains(name)) {
+        items.add(text(sequence.position(), name + "=" + value));
+      }
+    });
     return new YamlNode.Sequence(sequence.position(), items, sequence.extent());
   }
 
@@ -209,24 +206,21 @@ final class YamlTreeEdits {
   static Mapping withoutSetting(Mapping mapping, String key, String name) {
     return mapping
         .at(key)
-        .map(
-            list ->
-                switch (list) {
-                  case YamlNode.Sequence sequence ->
-                      with(mapping, key, withoutItem(sequence, name));
-                  case Mapping child -> with(mapping, key, without(child, name));
-                  case YamlNode.Scalar _, YamlNode.Invalid _ -> mapping;
-                })
+        .map(list ->
+            switch (list) {
+              case YamlNode.Sequence sequence -> with(mapping, key, withoutItem(sequence, name));
+              case Mapping child -> with(mapping, key, without(child, name));
+              case YamlNode.Scalar _, YamlNode.Invalid _ -> mapping;
+            })
         .orElse(mapping);
   }
 
   private static YamlNode.Sequence withoutItem(YamlNode.Sequence sequence, String name) {
     List<YamlNode> items =
         sequence.items().stream()
-            .filter(
-                item ->
-                    !(item instanceof YamlNode.Scalar scalar)
-                        || !scalar.text().replaceAll("(?s)=.*", "").equals(name))
+            .filter(item ->
+                !(item instanceof YamlNode.Scalar scalar)
+                    || !scalar.text().replaceAll("(?s)=.*", "").equals(name))
             .toList();
     return new YamlNode.Sequence(sequence.position(), items, sequence.extent());
   }

@@ -32,12 +32,11 @@ record AlertsParser(ParseContext context) {
               "secret:NAME",
               text ->
                   AlertUrl.secretIn(text)
-                      .orElseThrow(
-                          () ->
-                              new InvalidValueException(
-                                  "credentials are not allowed in cluster.yml",
-                                  "store the value with pcctl secret set NAME, and use secret:NAME"
-                                      + " here")))
+                      .orElseThrow(() ->
+                          new InvalidValueException(
+                              "credentials are not allowed in cluster.yml",
+                              "store the value with pcctl secret set NAME, and use secret:NAME"
+                                  + " here")))
           .printedAs(name -> YamlScalars.format(AlertUrl.SECRET_PREFIX + name));
 
   private static final ScalarType<AlertUrl> URL =

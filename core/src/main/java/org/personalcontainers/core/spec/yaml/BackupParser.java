@@ -63,12 +63,11 @@ final class BackupParser {
     Retention keep =
         fields
             .read(KEEP)
-            .map(
-                it ->
-                    new Retention(
-                        it.read(DAILY).orElse(0),
-                        it.read(WEEKLY).orElse(0),
-                        it.read(MONTHLY).orElse(0)))
+            .map(it ->
+                new Retention(
+                    it.read(DAILY).orElse(0),
+                    it.read(WEEKLY).orElse(0),
+                    it.read(MONTHLY).orElse(0)))
             .orElse(Retention.DEFAULT);
     boolean prune = fields.read(PRUNE).orElse(true);
     boolean paused = fields.read(PAUSED).orElse(false);

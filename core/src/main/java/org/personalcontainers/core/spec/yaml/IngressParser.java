@@ -101,9 +101,8 @@ record IngressParser(
     Optional<IpAddress> vip = fields.read(VIP);
     spec.vip(vip);
     vip.flatMap(this::vipProblem)
-        .ifPresent(
-            problem ->
-                context.add(fields.path(VIP), vip.get() + " " + problem, FloatingAddress.REMEDY));
+        .ifPresent(problem ->
+            context.add(fields.path(VIP), vip.get() + " " + problem, FloatingAddress.REMEDY));
     fields.read(ACME).ifPresent(spec::acme);
     Optional<Challenge> challenge = fields.read(CHALLENGE);
     challenge.ifPresent(spec::challenge);
@@ -290,17 +289,15 @@ record IngressParser(
     private static DomainName inZone(DomainName name, Optional<DnsSpec> dns) {
       return dns.flatMap(it -> it.zoneOf(name))
           .map(_ -> name)
-          .orElseThrow(
-              () ->
-                  new InvalidValueException(
-                      name + " is in no known DNS zone", "add its zone to ingress.zones"));
+          .orElseThrow(() ->
+              new InvalidValueException(
+                  name + " is in no known DNS zone", "add its zone to ingress.zones"));
     }
 
     private static URI url(String text) {
       return AlertUrl.parse(text)
-          .orElseThrow(
-              () ->
-                  new InvalidValueException("invalid URL", "use a URL that starts with https://"));
+          .orElseThrow(() ->
+              new InvalidValueException("invalid URL", "use a URL that starts with https://"));
     }
 
     private <T> List<T> list(String key, String example, Function<String, T> parser) {

@@ -143,13 +143,10 @@ record IngressZonesParser(ParseContext context, MappingReader ingress) {
     Optional<IpAddress> server = fields.read(SERVER);
     Optional<TsigKeyName> key = fields.read(KEY);
     Optional<TsigAlgorithm> algorithm = fields.read(ALGORITHM);
-    return server.flatMap(
-        address ->
-            key.flatMap(
-                keyName ->
-                    algorithm.map(
-                        tsigAlgorithm ->
-                            new DnsProvider.Rfc2136(address, keyName, tsigAlgorithm))));
+    return server.flatMap(address ->
+        key.flatMap(keyName ->
+            algorithm.map(
+                tsigAlgorithm -> new DnsProvider.Rfc2136(address, keyName, tsigAlgorithm))));
   }
 
   private Optional<DnsProvider> apiProvider(

@@ -118,10 +118,8 @@ public final class JoinYaml {
       if (item instanceof YamlNode.Scalar scalar && !YamlValueDescriptions.isNull(item)) {
         MappingReader.parse(context, path, scalar, AGENT_ADDRESS)
             .filter(address -> !addresses.add(address))
-            .ifPresent(
-                duplicate ->
-                    context.add(
-                        path, "duplicate entry " + quoted(duplicate.toString()), "remove it"));
+            .ifPresent(duplicate ->
+                context.add(path, "duplicate entry " + quoted(duplicate.toString()), "remove it"));
       } else if (!(item instanceof YamlNode.Invalid)) {
         context.add(
             path,

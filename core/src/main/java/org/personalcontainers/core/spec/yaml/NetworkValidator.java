@@ -212,16 +212,14 @@ record NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
       network.gateway().ifPresent(gateway -> checkGateway(network, gateway));
       network
           .addresses()
-          .forEach(
-              (name, address) ->
-                  addressProblem(network, address)
-                      .ifPresent(
-                          problem ->
-                              context.add(
-                                  network.path().key("addresses").key(name.value()),
-                                  address + " " + problem,
-                                  "use a free address of the subnet, outside the pool and your"
-                                      + " router's DHCP range")));
+          .forEach((name, address) ->
+              addressProblem(network, address)
+                  .ifPresent(problem ->
+                      context.add(
+                          network.path().key("addresses").key(name.value()),
+                          address + " " + problem,
+                          "use a free address of the subnet, outside the pool and your"
+                              + " router's DHCP range")));
     }
 
     private Optional<String> addressProblem(PartialNetworkSpec.Macvlan network, IpAddress address) {
@@ -255,20 +253,17 @@ record NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
       network
           .gateway()
           .filter(gateway -> !isHost(subnet, gateway))
-          .ifPresent(
-              gateway ->
-                  context.add(
-                      path.key("gateway"),
-                      gateway + " is not a host address in " + subnet,
-                      "use your router's address, such as "
-                          + subnet.subrange(32, Math.min(1, subnet.subrangeCount(32) - 1)).base()));
+          .ifPresent(gateway ->
+              context.add(
+                  path.key("gateway"),
+                  gateway + " is not a host address in " + subnet,
+                  "use your router's address, such as "
+                      + subnet.subrange(32, Math.min(1, subnet.subrangeCount(32) - 1)).base()));
       network
           .pool()
           .filter(pool -> !subnet.contains(pool))
-          .ifPresent(
-              pool ->
-                  context.add(
-                      path.key("pool"), pool + " is not within " + subnet, remedy(network)));
+          .ifPresent(pool ->
+              context.add(path.key("pool"), pool + " is not within " + subnet, remedy(network)));
     }
 
     private static boolean isHost(Subnet subnet, IpAddress address) {
@@ -287,19 +282,17 @@ record NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
       network
           .gateway()
           .filter(pool::contains)
-          .ifPresent(
-              gateway ->
-                  context.add(path, pool + " contains the gateway " + gateway, remedy(network)));
+          .ifPresent(gateway ->
+              context.add(path, pool + " contains the gateway " + gateway, remedy(network)));
       nodes.nodes().stream()
           .filter(node -> node.address().filter(pool::contains).isPresent())
           .findFirst()
-          .ifPresent(
-              node ->
-                  context.add(
-                      path,
-                      "%s contains the address of %s (%s)"
-                          .formatted(pool, node.path(), node.address().orElseThrow()),
-                      remedy(network)));
+          .ifPresent(node ->
+              context.add(
+                  path,
+                  "%s contains the address of %s (%s)"
+                      .formatted(pool, node.path(), node.address().orElseThrow()),
+                  remedy(network)));
       checkSize(network, pool);
     }
 
@@ -339,12 +332,11 @@ record NetworkValidator(ParseContext context, PartialNodeSpecs nodes) {
       nodes.nodes().stream()
           .filter(node -> node.address().filter(gateway::equals).isPresent())
           .findFirst()
-          .ifPresent(
-              node ->
-                  context.add(
-                      network.path().key("gateway"),
-                      gateway + " is the address of " + node.path(),
-                      "use your router's address"));
+          .ifPresent(node ->
+              context.add(
+                  network.path().key("gateway"),
+                  gateway + " is the address of " + node.path(),
+                  "use your router's address"));
     }
   }
 }

@@ -120,11 +120,8 @@ record NetworksParser(ParseContext context, PartialNodeSpecs nodes) {
     List<PartialNetworkSpec> parsed = new ArrayList<>();
     Optional<YamlNode.Mapping> mapping =
         root.mapping(ClusterSpecParser.NETWORKS, "networks: {lan_apps: {driver: overlay}}");
-    mapping.ifPresent(
-        networks ->
-            withIngress(root, networks)
-                .values()
-                .forEach(entry -> parseNetwork(root, entry, parsed)));
+    mapping.ifPresent(networks ->
+        withIngress(root, networks).values().forEach(entry -> parseNetwork(root, entry, parsed)));
     if (parsed.size() > MAX_NETWORKS) {
       context.add(
           root.path(ClusterSpecParser.NETWORKS),
@@ -170,12 +167,11 @@ record NetworksParser(ParseContext context, PartialNodeSpecs nodes) {
   private Optional<PartialNetworkSpec> network(Optional<NetworkName> name, MappingReader fields) {
     return fields
         .read(DRIVER)
-        .map(
-            driver ->
-                switch (driver) {
-                  case OVERLAY -> overlay(name, fields);
-                  case MACVLAN -> macvlan(name, fields);
-                });
+        .map(driver ->
+            switch (driver) {
+              case OVERLAY -> overlay(name, fields);
+              case MACVLAN -> macvlan(name, fields);
+            });
   }
 
   private PartialNetworkSpec overlay(Optional<NetworkName> name, MappingReader fields) {
@@ -219,16 +215,15 @@ record NetworksParser(ParseContext context, PartialNodeSpecs nodes) {
     KeyPath path = network.path(ADDRESSES);
     network
         .mapping(ADDRESSES, "addresses: {pihole1: 192.168.1.53}")
-        .ifPresent(
-            mapping -> {
-              var fields =
-                  new MappingReader(context, path, mapping, List.copyOf(mapping.byKey().keySet()));
-              for (Entry entry : mapping.entries()) {
-                Optional<IpAddress> address = fields.read(new SpecKey<>(entry.key(), ADDRESS));
-                NamedEntries.key(context, path.key(entry.key()), entry, SettingName::new)
-                    .ifPresent(name -> address.ifPresent(value -> addresses.put(name, value)));
-              }
-            });
+        .ifPresent(mapping -> {
+          var fields =
+              new MappingReader(context, path, mapping, List.copyOf(mapping.byKey().keySet()));
+          for (Entry entry : mapping.entries()) {
+            Optional<IpAddress> address = fields.read(new SpecKey<>(entry.key(), ADDRESS));
+            NamedEntries.key(context, path.key(entry.key()), entry, SettingName::new)
+                .ifPresent(name -> address.ifPresent(value -> addresses.put(name, value)));
+          }
+        });
     return addresses;
   }
 

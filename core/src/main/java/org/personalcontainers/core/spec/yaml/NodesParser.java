@@ -212,12 +212,11 @@ final class NodesParser {
       }
       IpAddress address = new IpAddress(text);
       unreachable(address)
-          .ifPresent(
-              range -> {
-                throw new InvalidValueException(
-                    address + " " + range.reason(),
-                    "use the address at which the other nodes reach this node");
-              });
+          .ifPresent(range -> {
+            throw new InvalidValueException(
+                address + " " + range.reason(),
+                "use the address at which the other nodes reach this node");
+          });
       return address;
     }
 
@@ -254,13 +253,12 @@ final class NodesParser {
           lookups++ < MAX_LOOKUPS ? resolver.resolve(name) : Optional.empty();
       return resolved
           .filter(address -> unreachable(address).isEmpty())
-          .map(
-              address ->
-                  new InvalidValueException(
-                      message,
-                      "use the node's current IP address "
-                          + address
-                          + ", and reserve that address in your router's DHCP settings"))
+          .map(address ->
+              new InvalidValueException(
+                  message,
+                  "use the node's current IP address "
+                      + address
+                      + ", and reserve that address in your router's DHCP settings"))
           .orElse(
               new InvalidValueException(
                   message,

@@ -85,12 +85,11 @@ record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
     for (PartialNodeSpec node : nodes.nodes()) {
       node.address()
           .filter(address -> !address.isIpv4())
-          .ifPresent(
-              address ->
-                  context.add(
-                      node.path().key("address"),
-                      address + " is an IPv6 address, but GlusterFS requires IPv4",
-                      "use the node's IPv4 address, or storage: {driver: local}"));
+          .ifPresent(address ->
+              context.add(
+                  node.path().key("address"),
+                  address + " is an IPv6 address, but GlusterFS requires IPv4",
+                  "use the node's IPv4 address, or storage: {driver: local}"));
     }
   }
 
@@ -223,21 +222,19 @@ record StorageParser(ParseContext context, PartialNodeSpecs nodes) {
       volume
           .arbiter()
           .filter(volume.nodes()::contains)
-          .ifPresent(
-              node ->
-                  context.add(
-                      path,
-                      node + " holds a replica, so it cannot also be the arbiter",
-                      "choose a node that is not in this volume's nodes list"));
+          .ifPresent(node ->
+              context.add(
+                  path,
+                  node + " holds a replica, so it cannot also be the arbiter",
+                  "choose a node that is not in this volume's nodes list"));
       volume
           .replicas()
           .filter(replicas -> replicas != 2 && volume.arbiter().isPresent())
-          .ifPresent(
-              replicas ->
-                  context.add(
-                      path,
-                      "an arbiter requires 2 replicas, but replicas is " + replicas,
-                      "use replicas: 2, or remove arbiter"));
+          .ifPresent(replicas ->
+              context.add(
+                  path,
+                  "an arbiter requires 2 replicas, but replicas is " + replicas,
+                  "use replicas: 2, or remove arbiter"));
     }
 
     private void checkLocal(PartialVolumeSpec volume) {

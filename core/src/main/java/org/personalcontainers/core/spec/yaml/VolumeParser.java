@@ -49,11 +49,10 @@ record VolumeParser(ParseContext context, PartialNodeSpecs nodes, Optional<Drive
   static boolean hasDefaultMount(Entry volume) {
     return volume.value() instanceof YamlNode.Mapping fields
         && fields.entries().stream()
-            .anyMatch(
-                field ->
-                    field.key().equals(MOUNT.name())
-                        && field.value() instanceof YamlNode.Scalar path
-                        && path.text().equals(VolumeSpec.DEFAULT_MOUNT.value()));
+            .anyMatch(field ->
+                field.key().equals(MOUNT.name())
+                    && field.value() instanceof YamlNode.Scalar path
+                    && path.text().equals(VolumeSpec.DEFAULT_MOUNT.value()));
   }
 
   Optional<PartialVolumeSpec> parse(KeyPath volumes, Entry entry) {

@@ -43,9 +43,8 @@ class ComposeSpecificationKeysTest {
     return !(ComposeYaml.parse("compose.yml", text, VariableValues.NONE)
             instanceof ComposeParseResult.Invalid(var problems))
         || problems.stream()
-            .noneMatch(
-                problem ->
-                    problem.message().startsWith("unknown key")
-                        || problem.message().matches("expected .*, found a mapping"));
+            .noneMatch(problem ->
+                problem.message().startsWith("unknown key")
+                    || problem.message().matches("expected .*, found a mapping"));
   }
 }

@@ -161,15 +161,14 @@ class GoldenStacksTest {
   private static String summarize(ComposeFile file) {
     String services =
         file.services().values().stream()
-            .map(
-                service ->
-                    "%s: %s %s %s %s\n"
-                        .formatted(
-                            service.name(),
-                            service.image(),
-                            service.resources(),
-                            service.references(),
-                            service.metadata()))
+            .map(service ->
+                "%s: %s %s %s %s\n"
+                    .formatted(
+                        service.name(),
+                        service.image(),
+                        service.resources(),
+                        service.references(),
+                        service.metadata()))
             .collect(Collectors.joining());
     return services
         + file.requiredFiles().stream()

@@ -38,11 +38,11 @@ class HostAccessKeysTest {
       delimiter = '|',
       textBlock =
           """
-      /dev/dri/ | /dev/dri | /dev/dri | true
-      "/dev/a:r" | /dev/a | /dev/a | false
-      "/dev/serial/by-id/usb-ab:cd-if00:/dev/b:rw" | /dev/serial/by-id/usb-ab:cd-if00 | /dev/b | true
-      {source: /dev/a, target: /dev/b, permissions: r} | /dev/a | /dev/b | false
-      """)
+          /dev/dri/ | /dev/dri | /dev/dri | true
+          "/dev/a:r" | /dev/a | /dev/a | false
+          "/dev/serial/by-id/usb-ab:cd-if00:/dev/b:rw" | /dev/serial/by-id/usb-ab:cd-if00 | /dev/b | true
+          {source: /dev/a, target: /dev/b, permissions: r} | /dev/a | /dev/b | false
+          """)
   void readsDevice(String entry, String source, String target, boolean writable) {
     var device = new HostAccess.Device(new DevicePath(source), new DevicePath(target), writable);
     assertEquals(

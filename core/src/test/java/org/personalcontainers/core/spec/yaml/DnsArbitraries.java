@@ -20,9 +20,8 @@ import org.personalcontainers.core.spec.TsigKeyName;
 record DnsArbitraries(Challenge challenge, Optional<DnsSpec> dns) {
   static Arbitrary<DnsArbitraries> any() {
     return Combinators.combine(Arbitraries.of(Challenge.class), dnsSpecs().optional())
-        .as(
-            (challenge, dns) ->
-                new DnsArbitraries(dns.isEmpty() ? Challenge.HTTP : challenge, dns));
+        .as((challenge, dns) ->
+            new DnsArbitraries(dns.isEmpty() ? Challenge.HTTP : challenge, dns));
   }
 
   private static Arbitrary<DnsSpec> dnsSpecs() {
@@ -30,13 +29,11 @@ record DnsArbitraries(Challenge challenge, Optional<DnsSpec> dns) {
         Arbitraries.of("example.org", "home.example.org", "1.e5").map(DomainName::new);
     return Arbitraries.maps(domains, zones())
         .ofMinSize(1)
-        .flatMap(
-            zones ->
-                Arbitraries.of(zones.keySet())
-                    .set()
-                    .map(
-                        wildcardZones ->
-                            new DnsSpec(new TreeMap<>(zones), subdomains(wildcardZones))));
+        .flatMap(zones ->
+            Arbitraries.of(zones.keySet())
+                .set()
+                .map(
+                    wildcardZones -> new DnsSpec(new TreeMap<>(zones), subdomains(wildcardZones))));
   }
 
   private static TreeSet<DomainName> subdomains(Iterable<DomainName> zones) {

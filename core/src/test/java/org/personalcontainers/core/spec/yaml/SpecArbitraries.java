@@ -81,17 +81,16 @@ final class SpecArbitraries {
             Arbitraries.longs().between(6_000, 3_600_000).map(Duration::ofMillis),
             ingress(names),
             stacks())
-        .as(
-            (cluster, nodes, managers, networks, storage, after, ingress, stacks) ->
-                ClusterSpec.builder(new ClusterName(cluster), nodes)
-                    .managers(managers)
-                    .networks(networks)
-                    .firewall(storage.firewall())
-                    .storage(storage.storage())
-                    .failover(new FailoverSpec(after))
-                    .ingress(ingress)
-                    .stacks(stacks)
-                    .build());
+        .as((cluster, nodes, managers, networks, storage, after, ingress, stacks) ->
+            ClusterSpec.builder(new ClusterName(cluster), nodes)
+                .managers(managers)
+                .networks(networks)
+                .firewall(storage.firewall())
+                .storage(storage.storage())
+                .failover(new FailoverSpec(after))
+                .ingress(ingress)
+                .stacks(stacks)
+                .build());
   }
 
   private record FirewallAndStorage(FirewallMode firewall, StorageSpec storage) {}
@@ -103,10 +102,9 @@ final class SpecArbitraries {
             .list()
             .ofSize(names.size())
             .uniqueElements()
-            .flatMap(
-                numbers ->
-                    Arbitraries.of("192.168.7.", "fd00::", "2001:db8:0:0:1::")
-                        .map(prefix -> numbers.stream().map(number -> prefix + number).toList()));
+            .flatMap(numbers ->
+                Arbitraries.of("192.168.7.", "fd00::", "2001:db8:0:0:1::")
+                    .map(prefix -> numbers.stream().map(number -> prefix + number).toList()));
     Arbitrary<SortedMap<LabelName, String>> labels = stringMaps(LabelName::new, "com.example/x");
     return Combinators.combine(
             hosts,
@@ -148,11 +146,10 @@ final class SpecArbitraries {
 
   private static boolean isPrintable(String text) {
     return text.codePoints()
-        .allMatch(
-            codePoint ->
-                codePoint == '\n'
-                    || (!Character.isISOControl(codePoint)
-                        && Character.getType(codePoint) != Character.SURROGATE));
+        .allMatch(codePoint ->
+            codePoint == '\n'
+                || (!Character.isISOControl(codePoint)
+                    && Character.getType(codePoint) != Character.SURROGATE));
   }
 
   private static Arbitrary<ManagerSelection> managers(List<NodeName> names) {
@@ -169,18 +166,17 @@ final class SpecArbitraries {
     Arbitrary<Integer> overlays = Arbitraries.integers().between(0, 4);
     Arbitrary<Integer> macvlans = Arbitraries.integers().between(0, 3);
     return Combinators.combine(overlays, macvlans, overlayKinds().list().ofSize(5))
-        .as(
-            (overlay, macvlan, kinds) -> {
-              List<NetworkSpec> all = new ArrayList<>();
-              all.add(kinds.getLast().named("proxy_traefik", "172.20.20.0/24"));
-              IntStream.range(0, overlay)
-                  .mapToObj(i -> kinds.get(i).named("o" + i, "172.2" + i + ".64.0/20"))
-                  .forEach(all::add);
-              IntStream.range(0, macvlan).mapToObj(SpecArbitraries::macvlan).forEach(all::add);
-              SortedMap<NetworkName, NetworkSpec> networks = new TreeMap<>();
-              all.forEach(network -> networks.put(network.name(), network));
-              return networks;
-            });
+        .as((overlay, macvlan, kinds) -> {
+          List<NetworkSpec> all = new ArrayList<>();
+          all.add(kinds.getLast().named("proxy_traefik", "172.20.20.0/24"));
+          IntStream.range(0, overlay)
+              .mapToObj(i -> kinds.get(i).named("o" + i, "172.2" + i + ".64.0/20"))
+              .forEach(all::add);
+          IntStream.range(0, macvlan).mapToObj(SpecArbitraries::macvlan).forEach(all::add);
+          SortedMap<NetworkName, NetworkSpec> networks = new TreeMap<>();
+          all.forEach(network -> networks.put(network.name(), network));
+          return networks;
+        });
   }
 
   private record OverlayKind(
@@ -219,17 +215,16 @@ final class SpecArbitraries {
     Arbitrary<List<VolumeShape>> shapes =
         Arbitraries.of(VolumeShape.class).list().ofMinSize(1).ofMaxSize(4);
     return Combinators.combine(Arbitraries.of(StorageSpec.Driver.class), shapes)
-        .as(
-            (driver, chosen) -> {
-              SortedMap<VolumeName, VolumeSpec> volumes = new TreeMap<>();
-              for (int i = 0; i < chosen.size(); i++) {
-                VolumeShape shape =
-                    driver == StorageSpec.Driver.LOCAL ? VolumeShape.SINGLE : chosen.get(i);
-                VolumeSpec volume = shape.volume(i == 0 ? "docker" : "v" + i, names);
-                volumes.put(volume.name(), volume);
-              }
-              return new StorageSpec(driver, volumes);
-            });
+        .as((driver, chosen) -> {
+          SortedMap<VolumeName, VolumeSpec> volumes = new TreeMap<>();
+          for (int i = 0; i < chosen.size(); i++) {
+            VolumeShape shape =
+                driver == StorageSpec.Driver.LOCAL ? VolumeShape.SINGLE : chosen.get(i);
+            VolumeSpec volume = shape.volume(i == 0 ? "docker" : "v" + i, names);
+            volumes.put(volume.name(), volume);
+          }
+          return new StorageSpec(driver, volumes);
+        });
   }
 
   private enum VolumeShape {
@@ -289,27 +284,25 @@ final class SpecArbitraries {
             ingressNodes,
             acme,
             DnsArbitraries.any())
-        .as(
-            (domain, email, nodes, server, dnsSettings) ->
-                IngressSpec.DEFAULT.toBuilder()
-                    .domain(domain)
-                    .email(email)
-                    .nodes(nodes)
-                    .acme(server)
-                    .challenge(dnsSettings.challenge())
-                    .dns(dnsSettings.dns())
-                    .build());
+        .as((domain, email, nodes, server, dnsSettings) ->
+            IngressSpec.DEFAULT.toBuilder()
+                .domain(domain)
+                .email(email)
+                .nodes(nodes)
+                .acme(server)
+                .challenge(dnsSettings.challenge())
+                .dns(dnsSettings.dns())
+                .build());
   }
 
   private static Arbitrary<SortedMap<StackName, StackSpec>> stacks() {
     Arbitrary<SortedMap<SettingName, String>> settings = stringMaps(SettingName::new, "a_b");
     return Arbitraries.maps(plainHostNames().map(StackName::new), settings)
         .ofMaxSize(3)
-        .map(
-            (Map<StackName, SortedMap<SettingName, String>> all) -> {
-              SortedMap<StackName, StackSpec> stacks = new TreeMap<>();
-              all.forEach((name, set) -> stacks.put(name, new StackSpec(name, set)));
-              return stacks;
-            });
+        .map((Map<StackName, SortedMap<SettingName, String>> all) -> {
+          SortedMap<StackName, StackSpec> stacks = new TreeMap<>();
+          all.forEach((name, set) -> stacks.put(name, new StackSpec(name, set)));
+          return stacks;
+        });
   }
 }

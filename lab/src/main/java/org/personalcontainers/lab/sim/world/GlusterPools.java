@@ -140,13 +140,12 @@ final class GlusterPools {
   /** Returns true if a volume has the same version but a different definition. */
   private static boolean conflict(GlusterFiles one, GlusterFiles other) {
     return one.volumes().entrySet().stream()
-        .anyMatch(
-            entry -> {
-              Definition remoteDefinition = other.volumes().get(entry.getKey());
-              return remoteDefinition != null
-                  && remoteDefinition.version() == entry.getValue().version()
-                  && !remoteDefinition.equals(entry.getValue());
-            });
+        .anyMatch(entry -> {
+          Definition remoteDefinition = other.volumes().get(entry.getKey());
+          return remoteDefinition != null
+              && remoteDefinition.version() == entry.getValue().version()
+              && !remoteDefinition.equals(entry.getValue());
+        });
   }
 
   private void acceptPeers(Machine machine, Machine other) {
@@ -182,11 +181,10 @@ final class GlusterPools {
     other.peers().forEach((peer, peerEntry) -> merged.putIfAbsent(peer, peerEntry));
     merged.remove(local.self());
     if (merged.size() > local.peers().size()) {
-      merged.replaceAll(
-          (peer, peerEntry) ->
-              local.peers().containsKey(peer)
-                  ? peerEntry
-                  : new PeerEntry(peerEntry.hostname(), GlusterPeer.State.JOINING));
+      merged.replaceAll((peer, peerEntry) ->
+          local.peers().containsKey(peer)
+              ? peerEntry
+              : new PeerEntry(peerEntry.hostname(), GlusterPeer.State.JOINING));
       machine.disks().gluster = new GlusterFiles(local.self(), merged, local.volumes());
     }
   }

@@ -234,16 +234,15 @@ final class Glusterd {
     GlusterFiles files = machine.disks().gluster;
     files
         .volumes()
-        .forEach(
-            (name, definition) -> {
-              if (definition.state() == GlusterVolume.State.STARTED) {
-                for (GlusterFiles.BrickEntry brick : definition.bricks()) {
-                  if (brick.host().equals(files.self()) && hasVolumeId(name, definition, brick)) {
-                    bricks.add(brick.path());
-                  }
-                }
+        .forEach((name, definition) -> {
+          if (definition.state() == GlusterVolume.State.STARTED) {
+            for (GlusterFiles.BrickEntry brick : definition.bricks()) {
+              if (brick.host().equals(files.self()) && hasVolumeId(name, definition, brick)) {
+                bricks.add(brick.path());
               }
-            });
+            }
+          }
+        });
   }
 
   private boolean hasVolumeId(

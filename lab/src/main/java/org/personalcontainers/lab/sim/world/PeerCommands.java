@@ -103,9 +103,8 @@ final class PeerCommands {
   DaemonResult detach(NodeName name) {
     GlusterTransaction transaction = new GlusterTransaction(world, machine);
     return GlusterTransaction.peer(machine, name)
-        .map(
-            peer ->
-                transaction.findBlocker().orElseGet(() -> detach(peer, transaction.participants())))
+        .map(peer ->
+            transaction.findBlocker().orElseGet(() -> detach(peer, transaction.participants())))
         .orElseGet(DaemonResult.Done::new);
   }
 

@@ -128,13 +128,12 @@ final class SimJobs {
     machine
         .disks()
         .units
-        .forEach(
-            (point, unit) -> {
-              if (job.sources().contains(unit.source())) {
-                machine.mounts().unmount(point);
-                machine.disks().units = SortedCopies.without(machine.disks().units, point);
-              }
-            });
+        .forEach((point, unit) -> {
+          if (job.sources().contains(unit.source())) {
+            machine.mounts().unmount(point);
+            machine.disks().units = SortedCopies.without(machine.disks().units, point);
+          }
+        });
     return new JobStatus.Succeeded("");
   }
 

@@ -49,12 +49,11 @@ final class SimMounts {
   }
 
   void crashClients() {
-    mounted.forEach(
-        (point, unit) -> {
-          if (unit.source() instanceof MountStatus.Source.Volume) {
-            dead.add(point);
-          }
-        });
+    mounted.forEach((point, unit) -> {
+      if (unit.source() instanceof MountStatus.Source.Volume) {
+        dead.add(point);
+      }
+    });
   }
 
   void slowDown(HostPath point, long millis) {
@@ -68,12 +67,11 @@ final class SimMounts {
   }
 
   void loseDirectories() {
-    mounted.forEach(
-        (point, unit) -> {
-          if (unit.source() instanceof MountStatus.Source.Directory) {
-            dead.add(point);
-          }
-        });
+    mounted.forEach((point, unit) -> {
+      if (unit.source() instanceof MountStatus.Source.Directory) {
+        dead.add(point);
+      }
+    });
   }
 
   Optional<SimMountUnit> at(HostPath point) {
@@ -83,13 +81,12 @@ final class SimMounts {
   /** Returns the volumes that are writable on this machine. */
   Set<VolumeName> volumes() {
     Set<VolumeName> volumes = new TreeSet<>();
-    mounted.forEach(
-        (point, unit) -> {
-          if (unit.source() instanceof MountStatus.Source.Volume(VolumeName name)
-              && !dead.contains(point)) {
-            volumes.add(name);
-          }
-        });
+    mounted.forEach((point, unit) -> {
+      if (unit.source() instanceof MountStatus.Source.Volume(VolumeName name)
+          && !dead.contains(point)) {
+        volumes.add(name);
+      }
+    });
     return volumes;
   }
 

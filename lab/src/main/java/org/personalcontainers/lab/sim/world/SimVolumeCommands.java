@@ -98,10 +98,9 @@ final class SimVolumeCommands {
     return locations.stream()
         .filter(location -> !transaction.isConnected(from, location.node()))
         .findFirst()
-        .map(
-            location ->
-                new DaemonResult.Rejected(
-                    from.name() + ": Host " + location.node() + " not connected"));
+        .map(location ->
+            new DaemonResult.Rejected(
+                from.name() + ": Host " + location.node() + " not connected"));
   }
 
   /**

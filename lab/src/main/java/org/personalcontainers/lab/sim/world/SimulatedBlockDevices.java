@@ -79,19 +79,18 @@ final class SimulatedBlockDevices implements BlockDevices {
       Optional<Long> createBytes,
       DirtyShards dirty,
       Optional<HostPath> savedShards) {
-    return ifResponsive(
-        () -> {
-          if (usable(volume, generation).isPresent()) {
-            return new DaemonResult.Done();
-          }
-          if (generation <= machine.disks().closedGeneration || devices.containsKey(volume)) {
-            return new DaemonResult.Outdated("volume " + volume + " was detached, or has a device");
-          }
-          if (!hasClient()) {
-            return new DaemonResult.Busy("the block store is not mounted");
-          }
-          return reachesStore() ? attachImage(volume, generation, createBytes) : ioError();
-        });
+    return ifResponsive(() -> {
+      if (usable(volume, generation).isPresent()) {
+        return new DaemonResult.Done();
+      }
+      if (generation <= machine.disks().closedGeneration || devices.containsKey(volume)) {
+        return new DaemonResult.Outdated("volume " + volume + " was detached, or has a device");
+      }
+      if (!hasClient()) {
+        return new DaemonResult.Busy("the block store is not mounted");
+      }
+      return reachesStore() ? attachImage(volume, generation, createBytes) : ioError();
+    });
   }
 
   private DaemonResult attachImage(
@@ -116,15 +115,13 @@ final class SimulatedBlockDevices implements BlockDevices {
 
   @Override
   public DaemonResult detach(Optional<BlockVolumeName> volume, long generation) {
-    return ifResponsive(
-        () -> {
-          if (generation > machine.disks().closedGeneration) {
-            machine.effect(
-                "closed generation", () -> machine.disks().closedGeneration = generation);
-          }
-          volume.ifPresent(name -> tearDown(name, generation));
-          return new DaemonResult.Done();
-        });
+    return ifResponsive(() -> {
+      if (generation > machine.disks().closedGeneration) {
+        machine.effect("closed generation", () -> machine.disks().closedGeneration = generation);
+      }
+      volume.ifPresent(name -> tearDown(name, generation));
+      return new DaemonResult.Done();
+    });
   }
 
   private void tearDown(BlockVolumeName volume, long generation) {
@@ -138,11 +135,10 @@ final class SimulatedBlockDevices implements BlockDevices {
 
   @Override
   public DaemonResult grow(BlockVolumeName volume, long generation, long sizeBytes) {
-    return ifResponsive(
-        () ->
-            usable(volume, generation)
-                .map(device -> reachesStore() ? grow(volume, device, sizeBytes) : ioError())
-                .orElse(new DaemonResult.Outdated("volume " + volume + " is not mounted")));
+    return ifResponsive(() ->
+        usable(volume, generation)
+            .map(device -> reachesStore() ? grow(volume, device, sizeBytes) : ioError())
+            .orElse(new DaemonResult.Outdated("volume " + volume + " is not mounted")));
   }
 
   private DaemonResult grow(BlockVolumeName volume, LoopDevice device, long sizeBytes) {
@@ -164,19 +160,18 @@ final class SimulatedBlockDevices implements BlockDevices {
 
   @Override
   public DaemonResult fence(BrickFence fence) {
-    return ifResponsive(
-        () -> {
-          if (fence.generation() < machine.disks().fence.generation()) {
-            return new DaemonResult.Outdated("this node has a newer fence");
-          }
-          machine.effect(
-              "fence",
-              () -> {
-                machine.disks().fence = fence;
-                rulesFlushed = false;
-              });
-          return new DaemonResult.Done();
-        });
+    return ifResponsive(() -> {
+      if (fence.generation() < machine.disks().fence.generation()) {
+        return new DaemonResult.Outdated("this node has a newer fence");
+      }
+      machine.effect(
+          "fence",
+          () -> {
+            machine.disks().fence = fence;
+            rulesFlushed = false;
+          });
+      return new DaemonResult.Done();
+    });
   }
 
   private DaemonResult ifResponsive(Supplier<DaemonResult> change) {

@@ -143,33 +143,29 @@ final class SimulatedDocker implements DockerDaemon {
 
   @Override
   public DaemonResult init(IpAddress advertise, Subnet pool) {
-    return ifNotInSwarm(
-        () -> {
-          machine.addElapsed(710);
-          machine.effect(
-              "partly initialized swarm",
-              () -> world.swarms().joins().initPartly(machine, advertise));
-          machine.effect("swarm", () -> world.swarms().joins().init(machine, advertise, pool));
-          return new DaemonResult.Done();
-        });
+    return ifNotInSwarm(() -> {
+      machine.addElapsed(710);
+      machine.effect(
+          "partly initialized swarm", () -> world.swarms().joins().initPartly(machine, advertise));
+      machine.effect("swarm", () -> world.swarms().joins().init(machine, advertise, pool));
+      return new DaemonResult.Done();
+    });
   }
 
   @Override
   public DaemonResult join(IpAddress advertise, IpAddress remote, JoinToken token) {
     SwarmState.Joining joining = new SwarmState.Joining(advertise, remote, token);
-    return ifNotInSwarm(
-        () -> {
-          machine.addElapsed(720);
-          return world.swarms().joins().join(machine, joining);
-        });
+    return ifNotInSwarm(() -> {
+      machine.addElapsed(720);
+      return world.swarms().joins().join(machine, joining);
+    });
   }
 
   private DaemonResult ifNotInSwarm(Supplier<DaemonResult> action) {
-    return ifResponsive(
-        () ->
-            machine.disks().swarmState instanceof SwarmState.Outside
-                ? action.get()
-                : new DaemonResult.Rejected(IN_A_SWARM));
+    return ifResponsive(() ->
+        machine.disks().swarmState instanceof SwarmState.Outside
+            ? action.get()
+            : new DaemonResult.Rejected(IN_A_SWARM));
   }
 
   private DaemonResult ifResponsive(Supplier<DaemonResult> action) {
@@ -181,22 +177,21 @@ final class SimulatedDocker implements DockerDaemon {
 
   @Override
   public DaemonResult forceNewCluster(IpAddress advertise) {
-    return ifResponsive(
-        () -> {
-          if (!(machine.disks().swarmState instanceof SwarmState.Member member)
-              || member.raft().isEmpty()) {
-            return new DaemonResult.Rejected("This node is not a swarm manager");
-          }
-          if (cluster().ifKnown().isEmpty()) {
-            machine.addElapsed(3_700);
-            machine.effect(
-                "forced new swarm",
-                () ->
-                    machine.disks().swarmState =
-                        member.with(member.raft().get().onlyVoter(member.id())));
-          }
-          return new DaemonResult.Done();
-        });
+    return ifResponsive(() -> {
+      if (!(machine.disks().swarmState instanceof SwarmState.Member member)
+          || member.raft().isEmpty()) {
+        return new DaemonResult.Rejected("This node is not a swarm manager");
+      }
+      if (cluster().ifKnown().isEmpty()) {
+        machine.addElapsed(3_700);
+        machine.effect(
+            "forced new swarm",
+            () ->
+                machine.disks().swarmState =
+                    member.with(member.raft().get().onlyVoter(member.id())));
+      }
+      return new DaemonResult.Done();
+    });
   }
 
   @Override
@@ -243,14 +238,13 @@ final class SimulatedDocker implements DockerDaemon {
   }
 
   private DaemonResult applyLocally(String description, BooleanSupplier needed, Runnable change) {
-    return ifResponsive(
-        () -> {
-          machine.addElapsed(130);
-          if (needed.getAsBoolean()) {
-            machine.effect(description, change);
-          }
-          return new DaemonResult.Done();
-        });
+    return ifResponsive(() -> {
+      machine.addElapsed(130);
+      if (needed.getAsBoolean()) {
+        machine.effect(description, change);
+      }
+      return new DaemonResult.Done();
+    });
   }
 
   @Override

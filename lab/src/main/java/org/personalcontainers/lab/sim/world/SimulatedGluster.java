@@ -258,13 +258,12 @@ final class SimulatedGluster implements GlusterDaemon {
   }
 
   private DaemonResult onVolume(VolumeName volume, Function<Definition, DaemonResult> action) {
-    return ifResponsive(
-        () -> {
-          Definition definition = files().volumes().get(volume);
-          return definition == null
-              ? new DaemonResult.Rejected("Volume " + volume + " does not exist")
-              : action.apply(definition);
-        });
+    return ifResponsive(() -> {
+      Definition definition = files().volumes().get(volume);
+      return definition == null
+          ? new DaemonResult.Rejected("Volume " + volume + " does not exist")
+          : action.apply(definition);
+    });
   }
 
   private DaemonResult ifResponsive(Supplier<DaemonResult> action) {

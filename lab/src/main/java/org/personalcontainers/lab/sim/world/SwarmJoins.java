@@ -114,16 +114,15 @@ final class SwarmJoins {
 
   private void joinLate(Machine machine, SwarmState.Joining joining, SwarmLeadership leadership) {
     roleFor(joining.token(), leadership.state().id())
-        .ifPresent(
-            role ->
-                complete(
-                    machine,
-                    leadership,
-                    role,
-                    (description, change) -> {
-                      change.run();
-                      world.changed();
-                    }));
+        .ifPresent(role ->
+            complete(
+                machine,
+                leadership,
+                role,
+                (description, change) -> {
+                  change.run();
+                  world.changed();
+                }));
   }
 
   private void complete(

@@ -187,10 +187,9 @@ final class SwarmMembers {
     int remaining = leadership.raft().voters().size() - 1;
     long reachable =
         swarms.followers(leadership).stream()
-            .filter(
-                machine ->
-                    !(machine.disks().swarmState instanceof SwarmState.Member member)
-                        || !member.id().equals(id))
+            .filter(machine ->
+                !(machine.disks().swarmState instanceof SwarmState.Member member)
+                    || !member.id().equals(id))
             .count();
     return reachable * 2 > remaining;
   }

@@ -34,9 +34,8 @@ final class SwarmStacks {
           SwarmDecision.rejected(problems.getFirst().toString());
       case ComposeParseResult.Parsed(ComposeFile file, var notices) ->
           missingNetwork(observed, file)
-              .map(
-                  network ->
-                      SwarmDecision.rejected("network \"" + network + "\" could not be found"))
+              .map(network ->
+                  SwarmDecision.rejected("network \"" + network + "\" could not be found"))
               .orElseGet(() -> deploy(observed, name, file, deferred));
     };
   }
@@ -61,9 +60,8 @@ final class SwarmStacks {
       SortedMap<ServiceName, ServiceStatus> running) {
     TreeMap<ServiceName, ServiceStatus> all = new TreeMap<>();
     file.services()
-        .forEach(
-            (key, service) ->
-                all.put(key, service(service, running.get(key), observed.asOf() + 1)));
+        .forEach((key, service) ->
+            all.put(key, service(service, running.get(key), observed.asOf() + 1)));
     for (ServiceName service : deferred) {
       all.computeIfPresent(service, (_, _) -> running.get(service));
     }
@@ -111,20 +109,18 @@ final class SwarmStacks {
     return mapping
         .entry(key)
         .map(YamlNode.Entry::value)
-        .flatMap(
-            value ->
-                value instanceof YamlNode.Mapping group ? Optional.of(group) : Optional.empty());
+        .flatMap(value ->
+            value instanceof YamlNode.Mapping group ? Optional.of(group) : Optional.empty());
   }
 
   private static Optional<String> text(YamlNode.Mapping mapping, String key) {
     return mapping
         .entry(key)
         .map(YamlNode.Entry::value)
-        .flatMap(
-            value ->
-                value instanceof YamlNode.Scalar scalar
-                    ? Optional.of(scalar.text())
-                    : Optional.empty());
+        .flatMap(value ->
+            value instanceof YamlNode.Scalar scalar
+                ? Optional.of(scalar.text())
+                : Optional.empty());
   }
 
   static SwarmDecision remove(SwarmStatus observed, StackName name) {

@@ -145,14 +145,13 @@ final class VolumeData {
           .disks()
           .gluster
           .volumes()
-          .forEach(
-              (name, localDefinition) -> {
-                if (localDefinition.id().equals(definition.id())) {
-                  live(machine, name, localDefinition).stream()
-                      .filter(l -> l.host() == machine)
-                      .forEach(l -> healLater(name, localDefinition, l, TRIGGERED_HEAL_DELAY));
-                }
-              });
+          .forEach((name, localDefinition) -> {
+            if (localDefinition.id().equals(definition.id())) {
+              live(machine, name, localDefinition).stream()
+                  .filter(l -> l.host() == machine)
+                  .forEach(l -> healLater(name, localDefinition, l, TRIGGERED_HEAL_DELAY));
+            }
+          });
     }
   }
 
@@ -259,10 +258,9 @@ final class VolumeData {
     BrickContent claimed = new BrickContent.Claimed(id);
     return files.roots().values().stream()
         .flatMap(root -> root.bricks().values().stream())
-        .anyMatch(
-            directory ->
-                directory.content().equals(claimed)
-                    && directory.written() == total
-                    && directory.kind() == BrickFiles.Kind.DATA);
+        .anyMatch(directory ->
+            directory.content().equals(claimed)
+                && directory.written() == total
+                && directory.kind() == BrickFiles.Kind.DATA);
   }
 }

@@ -95,15 +95,11 @@ class AdoptedPeersTest {
   private GlusterPool pool() {
     SortedMap<PeerId, GlusterPeer> peers = new TreeMap<>();
     Map.of(peer(2), "pi2.example.org", peer(3), address(3).value())
-        .forEach(
-            (id, host) ->
-                peers.put(
-                    id,
-                    new GlusterPeer(
-                        id,
-                        host,
-                        GlusterPeer.Connection.DISCONNECTED,
-                        GlusterPeer.State.IN_CLUSTER)));
+        .forEach((id, host) ->
+            peers.put(
+                id,
+                new GlusterPeer(
+                    id, host, GlusterPeer.Connection.DISCONNECTED, GlusterPeer.State.IN_CLUSTER)));
     return new GlusterPool(peer(1), peers);
   }
 

@@ -179,16 +179,14 @@ final class WorldFixture {
     assertDone(new StorageStep.CreateVolume(pi(1), DOCKER, locations, 0, options("on")));
     assertDone(new StorageStep.StartVolume(pi(1), DOCKER, volume(1).id()));
     List<NodeName> servers = List.copyOf(world.machines().keySet());
-    servers.forEach(
-        name ->
-            assertDone(
-                new StorageStep.MountVolume(
-                    name, DOCKER, MOUNT_POINT, new MountStatus.Source.Volume(DOCKER), servers)));
-    servers.forEach(
-        name ->
-            assertDone(
-                new StorageStep.CreateDirectories(
-                    name, DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD)));
+    servers.forEach(name ->
+        assertDone(
+            new StorageStep.MountVolume(
+                name, DOCKER, MOUNT_POINT, new MountStatus.Source.Volume(DOCKER), servers)));
+    servers.forEach(name ->
+        assertDone(
+            new StorageStep.CreateDirectories(
+                name, DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD)));
   }
 
   static SortedMap<String, String> options(String value) {

@@ -129,13 +129,12 @@ record AdmitNodeChange(
       return spec;
     }
     TreeMap<VolumeName, VolumeSpec> volumes = new TreeMap<>(spec.storage().volumes());
-    volumes.replaceAll(
-        (name, volume) ->
-            volume.replicas() == 1
-                    && volume.nodes().isEmpty()
-                    && state.ledger().volumes().get(name) instanceof VolumeRecord.Created
-                ? volume.toBuilder().replicas(REPLICAS).build()
-                : volume);
+    volumes.replaceAll((name, volume) ->
+        volume.replicas() == 1
+                && volume.nodes().isEmpty()
+                && state.ledger().volumes().get(name) instanceof VolumeRecord.Created
+            ? volume.toBuilder().replicas(REPLICAS).build()
+            : volume);
     return spec.toBuilder().storage(spec.storage().with(spec.storage().driver(), volumes)).build();
   }
 

@@ -78,27 +78,24 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
         switch (network) {
           case SwarmNetwork.Overlay overlay ->
               Stream.of(overlay.subnet(), Optional.<Subnet>empty())
-                  .map(
-                      subnet ->
-                          new NetworkSpec.Overlay(
-                              overlay.name(),
-                              subnet,
-                              overlay.attachable(),
-                              overlay.encrypted()
-                                  ? NetworkSpec.Encryption.ON
-                                  : NetworkSpec.Encryption.AUTO));
+                  .map(subnet ->
+                      new NetworkSpec.Overlay(
+                          overlay.name(),
+                          subnet,
+                          overlay.attachable(),
+                          overlay.encrypted()
+                              ? NetworkSpec.Encryption.ON
+                              : NetworkSpec.Encryption.AUTO));
           case SwarmNetwork.Macvlan macvlan -> macvlan(macvlan).stream();
         };
     return candidates
-        .map(
-            candidate ->
-                spec.toBuilder()
-                    .networks(SortedCopies.with(spec.networks(), network.name(), candidate))
-                    .build())
-        .filter(
-            candidate ->
-                ClusterYaml.parse("cluster.yml", ClusterYaml.print(candidate))
-                    instanceof ClusterSpecResult.Valid)
+        .map(candidate ->
+            spec.toBuilder()
+                .networks(SortedCopies.with(spec.networks(), network.name(), candidate))
+                .build())
+        .filter(candidate ->
+            ClusterYaml.parse("cluster.yml", ClusterYaml.print(candidate))
+                instanceof ClusterSpecResult.Valid)
         .findFirst()
         .orElse(spec);
   }
@@ -159,9 +156,8 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
       HostPath bricks = volumes.firstEntry().getValue().bricks();
       defaults
           .volumes()
-          .forEach(
-              (name, volume) ->
-                  volumes.putIfAbsent(name, volume.toBuilder().bricks(bricks).build()));
+          .forEach((name, volume) ->
+              volumes.putIfAbsent(name, volume.toBuilder().bricks(bricks).build()));
     }
     return new StorageSpec(StorageSpec.Driver.GLUSTER, volumes, Optional.of(false));
   }
@@ -171,10 +167,9 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
         .filter(
             mount -> mount.getValue().source().equals(new MountStatus.Source.Volume(volume.name())))
         .map(Map.Entry::getKey)
-        .filter(
-            path ->
-                !volume.name().equals(BlockVolumeName.STORE)
-                    || path.equals(BlockVolumeName.STORE_MOUNT))
+        .filter(path ->
+            !volume.name().equals(BlockVolumeName.STORE)
+                || path.equals(BlockVolumeName.STORE_MOUNT))
         .min(Comparator.comparing(path -> !path.equals(VolumeSpec.DEFAULT_MOUNT)));
   }
 
@@ -190,10 +185,9 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
     int replicas = hosts.size() - volume.arbiters();
     boolean hasTree =
         mounts()
-            .anyMatch(
-                mount ->
-                    mount.getKey().equals(mountPoint)
-                        && mount.getValue().tree() == MountStatus.Tree.COMPLETE);
+            .anyMatch(mount ->
+                mount.getKey().equals(mountPoint)
+                    && mount.getValue().tree() == MountStatus.Tree.COMPLETE);
     return VolumeSpec.builder(volume.name(), mountPoint)
         .replicas(replicas)
         .nodes(hosts.subList(0, replicas))
@@ -211,10 +205,9 @@ record AdoptedSpecBuilder(HandBuiltCluster cluster) {
             .map(Brick::path)
             .toList();
     return Stream.of(VolumeSpec.DEFAULT_BRICKS, new HostPath("/gluster/bricks"))
-        .filter(
-            directory ->
-                bricks.stream()
-                    .noneMatch(brick -> directory.isWithin(brick) || brick.isWithin(directory)))
+        .filter(directory ->
+            bricks.stream()
+                .noneMatch(brick -> directory.isWithin(brick) || brick.isWithin(directory)))
         .findFirst()
         .orElse(new HostPath("/gluster-bricks"));
   }

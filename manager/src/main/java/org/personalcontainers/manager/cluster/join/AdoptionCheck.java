@@ -58,10 +58,9 @@ record AdoptionCheck(HandBuiltCluster cluster, ClusterSpec spec) {
     }
     cluster.volumes().values().forEach(AdoptionCheck::checkOptions);
     AdoptedBrickCheck.check(cluster.ledger(new ClusterId("dry-run"), spec), spec)
-        .ifPresent(
-            problem -> {
-              throw problem;
-            });
+        .ifPresent(problem -> {
+          throw problem;
+        });
   }
 
   private static InvalidValueException refuse(String problem, String remedy) {

@@ -32,19 +32,17 @@ record BootstrapCandidates(
     ClusterName cluster =
         report
             .cluster()
-            .orElseThrow(
-                () ->
-                    new InvalidValueException(
-                        "the cluster name is unknown because this node has no valid join.yml",
-                        "create /etc/personal-containers/join.yml or pass --file cluster.yml; to"
-                            + " see errors in an existing join.yml, run: journalctl -u"
-                            + " personal-containers-agent"));
+            .orElseThrow(() ->
+                new InvalidValueException(
+                    "the cluster name is unknown because this node has no valid join.yml",
+                    "create /etc/personal-containers/join.yml or pass --file cluster.yml; to"
+                        + " see errors in an existing join.yml, run: journalctl -u"
+                        + " personal-containers-agent"));
     StringBuilder yaml = new StringBuilder("cluster: " + cluster + "\nnodes:\n");
-    byName.forEach(
-        (name, candidates) ->
-            yaml.append(
-                "  \"%s\": {address: \"%s\"}\n"
-                    .formatted(name, candidates.getFirst().node().address())));
+    byName.forEach((name, candidates) ->
+        yaml.append(
+            "  \"%s\": {address: \"%s\"}\n"
+                .formatted(name, candidates.getFirst().node().address())));
     return yaml.toString();
   }
 

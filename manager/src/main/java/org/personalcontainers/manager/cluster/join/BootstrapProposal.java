@@ -63,10 +63,9 @@ record BootstrapProposal(
       Optional<HandBuiltCluster> adopted =
           adopt ? Optional.of(HandBuiltCluster.observe(candidates)) : Optional.empty();
       String text =
-          yaml.or(
-                  () ->
-                      adopted.map(
-                          cluster -> new AdoptedSpecBuilder(cluster).yaml(spec(candidates.yaml()))))
+          yaml.or(() ->
+                  adopted.map(
+                      cluster -> new AdoptedSpecBuilder(cluster).yaml(spec(candidates.yaml()))))
               .orElseGet(candidates::yaml);
       return new BootstrapProposal(report, candidates, spec(text), text, adopted).validate();
     } catch (IOException e) {
@@ -90,24 +89,22 @@ record BootstrapProposal(
   private BootstrapProposal validate() {
     report
         .obstacle()
-        .ifPresent(
-            reason -> {
-              throw new BootstrapException(
-                  "cannot bootstrap a cluster on this node: " + reason,
-                  "use the existing cluster; to start over, see \"Uninstall\" in"
-                      + " docs/troubleshooting.md",
-                  List.of());
-            });
+        .ifPresent(reason -> {
+          throw new BootstrapException(
+              "cannot bootstrap a cluster on this node: " + reason,
+              "use the existing cluster; to start over, see \"Uninstall\" in"
+                  + " docs/troubleshooting.md",
+              List.of());
+        });
     report
         .cluster()
         .filter(joinFileCluster -> !joinFileCluster.equals(spec.cluster()))
-        .ifPresent(
-            joinFileCluster -> {
-              throw new InvalidValueException(
-                  "the cluster name is \"%s\" in join.yml but \"%s\" in cluster.yml"
-                      .formatted(joinFileCluster, spec.cluster()),
-                  "use the same name in both files");
-            });
+        .ifPresent(joinFileCluster -> {
+          throw new InvalidValueException(
+              "the cluster name is \"%s\" in join.yml but \"%s\" in cluster.yml"
+                  .formatted(joinFileCluster, spec.cluster()),
+              "use the same name in both files");
+        });
     if (!spec.nodes().containsKey(candidates.self())) {
       throw new InvalidValueException(
           "this node ("
@@ -156,15 +153,14 @@ record BootstrapProposal(
     return addresses(candidate)
         .filter(_ -> !candidate.node().address().equals(node.address()))
         .filter(addresses -> !addresses.containsKey(node.address()))
-        .map(
-            addresses ->
-                "node %s does not have address %s; its addresses are %s"
-                    .formatted(
-                        node.name(),
-                        node.address(),
-                        addresses.keySet().stream()
-                            .map(IpAddress::toString)
-                            .collect(Collectors.joining(", "))));
+        .map(addresses ->
+            "node %s does not have address %s; its addresses are %s"
+                .formatted(
+                    node.name(),
+                    node.address(),
+                    addresses.keySet().stream()
+                        .map(IpAddress::toString)
+                        .collect(Collectors.joining(", "))));
   }
 
   private static Optional<SortedMap<IpAddress, String>> addresses(JoinCandidate candidate) {
@@ -187,12 +183,10 @@ record BootstrapProposal(
                 .evaluate());
       }
     }
-    adopted.ifPresent(
-        cluster ->
-            results.removeIf(
-                result ->
-                    HostChecks.LEFTOVER_CHECKS.contains(result.check())
-                        && result.node().filter(cluster.members()::containsKey).isPresent()));
+    adopted.ifPresent(cluster ->
+        results.removeIf(result ->
+            HostChecks.LEFTOVER_CHECKS.contains(result.check())
+                && result.node().filter(cluster.members()::containsKey).isPresent()));
     return results;
   }
 

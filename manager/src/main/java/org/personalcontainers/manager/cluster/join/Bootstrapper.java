@@ -299,9 +299,8 @@ public final class Bootstrapper {
     draft
         .report()
         .joinKey()
-        .map(
-            secret ->
-                JoinKeyRecord.of(secret, keyOptions.ttl(), keyOptions.uses(), clock.instant()))
+        .map(secret ->
+            JoinKeyRecord.of(secret, keyOptions.ttl(), keyOptions.uses(), clock.instant()))
         .ifPresent(record -> writes.add(record.write(DocumentWrite.ABSENT)));
     return writes;
   }

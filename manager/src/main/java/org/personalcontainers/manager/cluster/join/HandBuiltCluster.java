@@ -127,15 +127,14 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
    */
   List<Member> peers() {
     return members.values().stream()
-        .filter(
-            member ->
-                member.status().pool().ifKnown().filter(pool -> !pool.peers().isEmpty()).isPresent()
-                    || member
-                        .status()
-                        .volumes()
-                        .ifKnown()
-                        .filter(volumes -> !volumes.isEmpty())
-                        .isPresent())
+        .filter(member ->
+            member.status().pool().ifKnown().filter(pool -> !pool.peers().isEmpty()).isPresent()
+                || member
+                    .status()
+                    .volumes()
+                    .ifKnown()
+                    .filter(volumes -> !volumes.isEmpty())
+                    .isPresent())
         .toList();
   }
 
@@ -155,12 +154,11 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
         .filter(member -> member.peer().equals(brick.host()))
         .map(member -> member.node().hostname())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new InvalidValueException(
-                    "cannot adopt: brick %s is on Gluster peer %s, which is not a node of the swarm or whose glusterd does not respond"
-                        .formatted(brick.path(), peerName(brick.host())),
-                    "start glusterd on it, join it to the swarm, install the packages and join.yml on it, and try again"));
+        .orElseThrow(() ->
+            new InvalidValueException(
+                "cannot adopt: brick %s is on Gluster peer %s, which is not a node of the swarm or whose glusterd does not respond"
+                    .formatted(brick.path(), peerName(brick.host())),
+                "start glusterd on it, join it to the swarm, install the packages and join.yml on it, and try again"));
   }
 
   private String peerName(PeerId id) {
@@ -175,12 +173,11 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
   /** Returns each node's configuration of a macvlan network, for the nodes that have one. */
   SortedMap<NodeName, MacvlanNodeConfig> configurations(SwarmNetwork.Macvlan network) {
     SortedMap<NodeName, MacvlanNodeConfig> configurations = new TreeMap<>();
-    members.forEach(
-        (name, member) ->
-            Optional.ofNullable(
-                    known(member.status(), "its networks", member.status().networks())
-                        .get(network.configuration()))
-                .ifPresent(configuration -> configurations.put(name, configuration)));
+    members.forEach((name, member) ->
+        Optional.ofNullable(
+                known(member.status(), "its networks", member.status().networks())
+                    .get(network.configuration()))
+            .ifPresent(configuration -> configurations.put(name, configuration)));
     return configurations;
   }
 
@@ -196,9 +193,8 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
     for (NetworkName name : spec.networks().keySet()) {
       if (swarm.networks().get(name) instanceof SwarmNetwork.Macvlan network) {
         configurations(network)
-            .forEach(
-                (node, configuration) ->
-                    entries.add(new LedgerEntry.RangeAllocated(name, node, configuration.range())));
+            .forEach((node, configuration) ->
+                entries.add(new LedgerEntry.RangeAllocated(name, node, configuration.range())));
       }
     }
     for (VolumeSpec desired : spec.storage().volumes().values()) {
@@ -208,10 +204,9 @@ record HandBuiltCluster(NodeStatus local, SwarmStatus swarm, SortedMap<NodeName,
             new LedgerEntry.VolumePending(
                 volume.name(),
                 volume.bricks().stream()
-                    .map(
-                        brick ->
-                            BrickLocation.adopted(
-                                host(brick), desired.brickRoot(), volume.id(), brick.path()))
+                    .map(brick ->
+                        BrickLocation.adopted(
+                            host(brick), desired.brickRoot(), volume.id(), brick.path()))
                     .toList()));
         entries.add(new LedgerEntry.VolumeCreated(volume.name(), volume.id()));
       }

@@ -82,9 +82,8 @@ public final class JoinKeyRepository {
     List<DocumentWrite> writes =
         all().stream()
             .filter(stored -> !stored.record().withResolvedExpiry(now).equals(stored.record()))
-            .map(
-                stored ->
-                    stored.record().withResolvedExpiry(now).write(stored.document().revision()))
+            .map(stored ->
+                stored.record().withResolvedExpiry(now).write(stored.document().revision()))
             .toList();
     if (!writes.isEmpty() && store.raftRole() instanceof RaftRole.Leader) {
       StoreResult ignored = store.write(writes);
@@ -135,9 +134,8 @@ public final class JoinKeyRepository {
                 .reversed()
                 .thenComparingLong(stored -> stored.document().revision()))
         .limit(Math.max(0, all.size() - MAX_KEYS + 1))
-        .<DocumentWrite>map(
-            stored ->
-                new DocumentWrite.Delete(stored.document().name(), stored.document().revision()))
+        .<DocumentWrite>map(stored ->
+            new DocumentWrite.Delete(stored.document().name(), stored.document().revision()))
         .toList();
   }
 

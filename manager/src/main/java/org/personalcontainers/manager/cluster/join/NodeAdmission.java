@@ -122,24 +122,22 @@ public final class NodeAdmission {
   private Optional<JoinKeyRecord> verifyProof(ForwardedJoin request, Optional<ClusterState> state) {
     return keys.find(request.poll().hello().key())
         .map(JoinKeyRepository.StoredKey::record)
-        .filter(
-            record ->
-                state.isPresent()
-                    && state.get().spec().cluster().equals(request.transcript().cluster())
-                    && request
-                        .transcript()
-                        .proof(record.key(), JoinSide.CLIENT)
-                        .equals(request.poll().proof()));
+        .filter(record ->
+            state.isPresent()
+                && state.get().spec().cluster().equals(request.transcript().cluster())
+                && request
+                    .transcript()
+                    .proof(record.key(), JoinSide.CLIENT)
+                    .equals(request.poll().proof()));
   }
 
   private static JoinDecision redirect(NodeName leader, ClusterState state) {
     return state
         .spec()
         .node(leader)
-        .<JoinDecision>map(
-            node ->
-                new JoinDecision.Redirect(
-                    new AgentAddress(node.address().value(), AgentAddress.AGENT_PORT)))
+        .<JoinDecision>map(node ->
+            new JoinDecision.Redirect(
+                new AgentAddress(node.address().value(), AgentAddress.AGENT_PORT)))
         .orElseGet(() -> new JoinDecision.Rejected("this manager is not the leader"));
   }
 

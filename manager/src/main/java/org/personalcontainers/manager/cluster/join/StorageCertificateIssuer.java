@@ -33,10 +33,8 @@ public final class StorageCertificateIssuer {
   public Optional<StorageCertificates> issue(HostStep.InstallStorageCertificate step) {
     Instant notAfter = clock.instant().plus(StorageCertificates.VALIDITY);
     return authority()
-        .map(
-            ca ->
-                ca.issue(
-                    new NodePublicKey(step.key()).key(), step.name(), step.trusted(), notAfter));
+        .map(ca ->
+            ca.issue(new NodePublicKey(step.key()).key(), step.name(), step.trusted(), notAfter));
   }
 
   /** Creates the CA on first use. It is always read back, so only a committed key signs. */
@@ -44,10 +42,8 @@ public final class StorageCertificateIssuer {
     if (store.get(NAME).isEmpty() && store.role() instanceof RaftRole.Leader(long term)) {
       ClusterCaRecords.clusterCa(store.all())
           .map(clusterCa -> DocumentContent.of(StorageCa.create(clusterCa.cluster()).pem()))
-          .ifPresent(
-              pem ->
-                  store.commit(
-                      term, List.of(new DocumentWrite.Put(NAME, DocumentWrite.ABSENT, pem))));
+          .ifPresent(pem ->
+              store.commit(term, List.of(new DocumentWrite.Put(NAME, DocumentWrite.ABSENT, pem))));
     }
     Optional<String> stored = store.get(NAME).map(document -> document.content().text());
     if (!stored.equals(parsedPem)) {

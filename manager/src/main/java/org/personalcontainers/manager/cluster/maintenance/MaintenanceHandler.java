@@ -83,10 +83,9 @@ public final class MaintenanceHandler implements OperationHandler<MaintainNodes>
 
   /** A later wait is from an earlier term of this leader. */
   private Optional<LastWait> lastWait(RunningOperation running) {
-    return lastWait.filter(
-        it ->
-            it.running().operation().equals(running.operation())
-                && it.running().elapsed().compareTo(running.elapsed()) <= 0);
+    return lastWait.filter(it ->
+        it.running().operation().equals(running.operation())
+            && it.running().elapsed().compareTo(running.elapsed()) <= 0);
   }
 
   private boolean isStable(RunningOperation running) {
@@ -168,16 +167,14 @@ public final class MaintenanceHandler implements OperationHandler<MaintainNodes>
     List<NodeName> outdated =
         Stream.concat(input.spec().nodes().keySet().stream(), input.raftMembers().stream())
             .distinct()
-            .filter(
-                node ->
-                    Optional.ofNullable(reports.get(node))
-                        .flatMap(
-                            it ->
-                                input.raftMembers().contains(node)
-                                    ? it.manager().map(ManagerHealth::version)
-                                    : Optional.of(it.version()))
-                        .filter(BuildVersion.NUMBER::equals)
-                        .isEmpty())
+            .filter(node ->
+                Optional.ofNullable(reports.get(node))
+                    .flatMap(it ->
+                        input.raftMembers().contains(node)
+                            ? it.manager().map(ManagerHealth::version)
+                            : Optional.of(it.version()))
+                    .filter(BuildVersion.NUMBER::equals)
+                    .isEmpty())
             .toList();
     BackupRecords.Results results = new BackupRecords(context.cluster().documents()).results();
     Instant start = phase.operation().startedAt().orElseThrow();
@@ -187,9 +184,8 @@ public final class MaintenanceHandler implements OperationHandler<MaintainNodes>
           "version %s does not run on %s"
               .formatted(BuildVersion.NUMBER, NameListFormatter.format(outdated));
     } else if (backups(context.state()).stream()
-        .anyMatch(
-            backup ->
-                results.of(backup).success().filter(it -> it.at().isAfter(start)).isEmpty())) {
+        .anyMatch(backup ->
+            results.of(backup).success().filter(it -> it.at().isAfter(start)).isEmpty())) {
       error = "a backup has failed; see: pcctl backup ls";
     } else if (!context.state().ledger().operations().isRunning(phase.operation().id())) {
       return;

@@ -85,13 +85,11 @@ public final class MaintenanceScheduler {
     List<SwarmNodeId> current =
         input
             .swarm()
-            .map(
-                view ->
-                    view.cluster().nodes().values().stream()
-                        .filter(
-                            node -> !node.isDown() && node.availability() == Availability.ACTIVE)
-                        .map(SwarmNode::id)
-                        .toList())
+            .map(view ->
+                view.cluster().nodes().values().stream()
+                    .filter(node -> !node.isDown() && node.availability() == Availability.ACTIVE)
+                    .map(SwarmNode::id)
+                    .toList())
             .orElse(active);
     if (!active.containsAll(current)) {
       nextRebalance = now.plus(STABLE_TIME);
@@ -158,11 +156,10 @@ public final class MaintenanceScheduler {
       missed =
           blocked
               .filter(it -> it.start().equals(start))
-              .or(
-                  () ->
-                      Optional.of(
-                          new MaintenanceRecord.MissedWindow(
-                              start, "the cluster was not ready, or was not running")));
+              .or(() ->
+                  Optional.of(
+                      new MaintenanceRecord.MissedWindow(
+                          start, "the cluster was not ready, or was not running")));
     }
     save(last.withWindow(schedule, check.handled(), missed));
     return starts;
@@ -170,12 +167,11 @@ public final class MaintenanceScheduler {
 
   private boolean wasUpdatedSince(Instant time) {
     return context.state().ledger().operations().all().stream()
-        .anyMatch(
-            it ->
-                it.task() instanceof MaintainNodes task
-                    && task.work().upgradesOs()
-                    && it.state() == Operation.State.SUCCEEDED
-                    && it.finishedAt().filter(time::isBefore).isPresent());
+        .anyMatch(it ->
+            it.task() instanceof MaintainNodes task
+                && task.work().upgradesOs()
+                && it.state() == Operation.State.SUCCEEDED
+                && it.finishedAt().filter(time::isBefore).isPresent());
   }
 
   private static boolean isMoving(PlanningInput input) {
@@ -202,9 +198,8 @@ public final class MaintenanceScheduler {
     StackRepository stacks = StackRepository.of(context);
     Stream<ImageReference> stored =
         context.state().stacks().keySet().stream()
-            .flatMap(
-                name ->
-                    Stream.concat(stacks.revisions(name).stream(), stacks.pending(name).stream()))
+            .flatMap(name ->
+                Stream.concat(stacks.revisions(name).stream(), stacks.pending(name).stream()))
             .flatMap(revision -> revision.images().values().stream())
             .flatMap(image -> ImageReference.parse(image).stream());
     Stream<ImageReference> deployed =
@@ -234,12 +229,11 @@ public final class MaintenanceScheduler {
 
   private static boolean isFilling(PlanningInput input, NodeName node) {
     return Stream.of("/var/lib/docker", "/var/lib/containerd")
-        .flatMap(
-            path ->
-                input
-                    .known(node, NodeStatus::machine)
-                    .map(machine -> machine.disks().get(new HostPath(path)))
-                    .stream())
+        .flatMap(path ->
+            input
+                .known(node, NodeStatus::machine)
+                .map(machine -> machine.disks().get(new HostPath(path)))
+                .stream())
         .anyMatch(disk -> disk.used() > PRUNE_ABOVE_PERCENT);
   }
 }

@@ -136,10 +136,9 @@ public record MaintenanceService(ApiContext context, NodeName self, FindingSourc
     // internet.
     List<EventSubject> repeated =
         operations.unfinished().stream()
-            .filter(
-                it ->
-                    it.task() instanceof MaintainNodes task
-                        && task.phase().compareTo(MaintainNodes.Phase.DRAIN) < 0)
+            .filter(it ->
+                it.task() instanceof MaintainNodes task
+                    && task.phase().compareTo(MaintainNodes.Phase.DRAIN) < 0)
             .map(it -> EventSubject.Kind.OPERATION.named(it.id()))
             .toList();
     return warnings()
@@ -204,11 +203,10 @@ public record MaintenanceService(ApiContext context, NodeName self, FindingSourc
     return Stream.concat(
         Stream.of(node)
             .filter(input::isEssentialManager)
-            .map(
-                it ->
-                    "the cluster has no leader while "
-                        + it
-                        + " restarts, so a task that fails then is not replaced"),
+            .map(it ->
+                "the cluster has no leader while "
+                    + it
+                    + " restarts, so a task that fails then is not replaced"),
         input.swarm().stream()
             .flatMap(swarm -> new DrainCheck(input.spec(), swarm, node).warnings(context).stream())
             .map(PlanResponse.Wait::text));

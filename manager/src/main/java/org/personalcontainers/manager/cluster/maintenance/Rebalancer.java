@@ -81,20 +81,18 @@ record Rebalancer(
 
   private boolean isReplicated(String path) {
     return input.spec().storage().volumes().values().stream()
-        .anyMatch(
-            volume ->
-                (path + "/").startsWith(volume.mount() + "/")
-                    && input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Created);
+        .anyMatch(volume ->
+            (path + "/").startsWith(volume.mount() + "/")
+                && input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Created);
   }
 
   /** Returns the services whose replicas are all on one node, although they could use another. */
   List<String> concentrated() {
     return services.stream()
-        .filter(
-            it ->
-                it.nodes().size() > 1
-                    && Set.copyOf(it.nodes()).size() == 1
-                    && candidates(it).size() > 1)
+        .filter(it ->
+            it.nodes().size() > 1
+                && Set.copyOf(it.nodes()).size() == 1
+                && candidates(it).size() > 1)
         .map(it -> it.stack() + "_" + it.name())
         .sorted()
         .toList();
@@ -139,15 +137,14 @@ record Rebalancer(
       NodeName from = claim.target().orElseThrow();
       if (!moves.containsKey(claim.stack())) {
         move(load, from, placement.candidates(claim.group()))
-            .ifPresent(
-                to -> {
-                  moves.put(
-                      claim.stack(),
-                      new OperationTask.MoveBlockVolume(
-                          claim.stack(), claim.group().limitBytes().firstKey(), to));
-                  taskLoad.remove(input.member(from).orElseThrow().id());
-                  taskLoad.add(input.member(to).orElseThrow().id());
-                });
+            .ifPresent(to -> {
+              moves.put(
+                  claim.stack(),
+                  new OperationTask.MoveBlockVolume(
+                      claim.stack(), claim.group().limitBytes().firstKey(), to));
+              taskLoad.remove(input.member(from).orElseThrow().id());
+              taskLoad.add(input.member(to).orElseThrow().id());
+            });
       }
     }
     return new ArrayList<>(moves.values());

@@ -58,23 +58,20 @@ public record ShutdownHandler(ApiContext context) implements OperationHandler<Sh
     List<String> warnings = new ArrayList<>();
     input.spec().nodes().keySet().stream()
         .filter(node -> !bootIds.containsKey(node))
-        .forEach(
-            node ->
-                warnings.add(node + " does not respond; if it is running, power it off yourself"));
+        .forEach(node ->
+            warnings.add(node + " does not respond; if it is running, power it off yourself"));
     operations
         .running()
-        .forEach(
-            it ->
-                warnings.add(
-                    "operation %s (%s) is paused until the next start"
-                        .formatted(it.id(), it.task().description())));
+        .forEach(it ->
+            warnings.add(
+                "operation %s (%s) is paused until the next start"
+                    .formatted(it.id(), it.task().description())));
     input.statuses().values().stream()
         .filter(status -> status.jobs().stream().anyMatch(JobReport::disrupting))
-        .forEach(
-            status ->
-                warnings.add(
-                    status.node()
-                        + " may be installing packages, and powers off even if that has not finished; if you can, wait for its operation"));
+        .forEach(status ->
+            warnings.add(
+                status.node()
+                    + " may be installing packages, and powers off even if that has not finished; if you can, wait for its operation"));
     var task = new ShutDown(options.timeoutSeconds(), ShutDown.Phase.STOP, bootIds, List.of());
     return new MaintenanceStatus.Started(List.of(service.start(request, task)), warnings);
   }

@@ -99,11 +99,10 @@ final class MembershipContext {
       throws InterruptedException {
     SortedMap<NodeName, ManagerStatus> responses = new ConcurrentSkipListMap<>();
     List<Thread> threads = new ArrayList<>();
-    actions.forEach(
-        (node, action) ->
-            threads.add(
-                Thread.startVirtualThread(
-                    () -> send(node, action).ifPresent(status -> responses.put(node, status)))));
+    actions.forEach((node, action) ->
+        threads.add(
+            Thread.startVirtualThread(
+                () -> send(node, action).ifPresent(status -> responses.put(node, status)))));
     for (Thread thread : threads) {
       thread.join();
     }

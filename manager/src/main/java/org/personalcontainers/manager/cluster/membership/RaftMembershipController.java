@@ -110,10 +110,9 @@ public final class RaftMembershipController implements AutoCloseable {
 
   private boolean isDue() {
     return planningInput()
-        .map(
-            input ->
-                !isBootstrapping(input)
-                    && schedule.isDue(isConverged(input), input.statuses().keySet()))
+        .map(input ->
+            !isBootstrapping(input)
+                && schedule.isDue(isConverged(input), input.statuses().keySet()))
         .orElseGet(handover::isDue);
   }
 

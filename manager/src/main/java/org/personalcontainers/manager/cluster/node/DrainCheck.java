@@ -124,18 +124,17 @@ public record DrainCheck(ClusterSpec spec, SwarmView swarm, NodeName node) {
         .filter(
             _ -> spec.ingress().isIngressNode(node) && (isLast || spec.ingress().vip().isEmpty()))
         .findFirst()
-        .map(
-            stack ->
-                new PlanResponse.Wait(
-                    PlanResponse.Kind.MANUAL_ACTION,
-                    PlanSubject.Kind.STACK.named(stack),
-                    node,
-                    "the ingress on %s stops; if your router forwards to it, all sites are unreachable"
-                        .formatted(node),
-                    Optional.of(
-                        isLast
-                            ? "add another node to ingress.nodes in cluster.yml"
-                            : "forward to another node, or to a floating address: pcctl cluster vip ADDRESS")));
+        .map(stack ->
+            new PlanResponse.Wait(
+                PlanResponse.Kind.MANUAL_ACTION,
+                PlanSubject.Kind.STACK.named(stack),
+                node,
+                "the ingress on %s stops; if your router forwards to it, all sites are unreachable"
+                    .formatted(node),
+                Optional.of(
+                    isLast
+                        ? "add another node to ingress.nodes in cluster.yml"
+                        : "forward to another node, or to a floating address: pcctl cluster vip ADDRESS")));
   }
 
   private PlanResponse.Wait stopWarning(StackName stack, ServiceName service) {

@@ -129,10 +129,9 @@ public record NodeRemovalCheck(ApiContext context, NodeName node) {
   public List<PlanResponse.Wait> dataLossWarnings() {
     return Stream.concat(
             context.state().ledger().volumes().entrySet().stream()
-                .flatMap(
-                    volume ->
-                        localDirectory(volume.getValue())
-                            .map(location -> dataLossWarning(volume.getKey(), location))),
+                .flatMap(volume ->
+                    localDirectory(volume.getValue())
+                        .map(location -> dataLossWarning(volume.getKey(), location))),
             new VolumePins(context.cluster().documents())
                 .all().stream().filter(pin -> pin.node().equals(node)).map(this::dataLossWarning))
         .toList();

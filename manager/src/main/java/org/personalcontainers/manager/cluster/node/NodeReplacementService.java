@@ -161,11 +161,10 @@ public record NodeReplacementService(ApiContext context) {
     String renamed =
         SECTION
             .splitAsStream(yaml)
-            .map(
-                section ->
-                    section.startsWith("storage:") || section.startsWith("managers:")
-                        ? name.matcher(section).replaceAll(successor.value())
-                        : section)
+            .map(section ->
+                section.startsWith("storage:") || section.startsWith("managers:")
+                    ? name.matcher(section).replaceAll(successor.value())
+                    : section)
             .collect(Collectors.joining());
     ClusterSpec spec = SpecUpdater.parseSpec(renamed);
     ClusterSpec.Builder desired = spec.toBuilder();

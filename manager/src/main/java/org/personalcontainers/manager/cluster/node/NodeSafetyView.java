@@ -57,13 +57,12 @@ public record NodeSafetyView(ApiContext context, StackTaskLookup tasks) {
   private List<NodeSafety.Stack> stoppedStacks(NodeName node, PlanningInput input) {
     return new StackListBuilder(input, Set.of(), StackRepository.of(context), _ -> Optional.empty())
         .all().stream()
-            .map(
-                stack ->
-                    new NodeSafety.Stack(
-                        stack.name(),
-                        stack.failoverObstacles().stream()
-                            .filter(it -> it.nodes().contains(node))
-                            .toList()))
+            .map(stack ->
+                new NodeSafety.Stack(
+                    stack.name(),
+                    stack.failoverObstacles().stream()
+                        .filter(it -> it.nodes().contains(node))
+                        .toList()))
             .filter(stack -> !stack.obstacles().isEmpty())
             .toList();
   }
@@ -71,11 +70,10 @@ public record NodeSafetyView(ApiContext context, StackTaskLookup tasks) {
   private static List<BlockVolumeName> movingVolumes(NodeName node, PlanningInput input) {
     BlockPlacement placement = new BlockPlacement(input);
     return input.ledger().blocks().heldBy(node).stream()
-        .filter(
-            volume ->
-                Stream.ofNullable(placement.claims().get(volume))
-                    .flatMap(claim -> placement.candidates(claim.group()).stream())
-                    .anyMatch(other -> !other.equals(node)))
+        .filter(volume ->
+            Stream.ofNullable(placement.claims().get(volume))
+                .flatMap(claim -> placement.candidates(claim.group()).stream())
+                .anyMatch(other -> !other.equals(node)))
         .toList();
   }
 
@@ -91,24 +89,22 @@ public record NodeSafetyView(ApiContext context, StackTaskLookup tasks) {
     List<NodeSafety.Service> services = new ArrayList<>();
     StackRepository.of(context)
         .running(input.stacks())
-        .forEach(
-            (stack, revision) ->
-                Stream.concat(
-                        pinned.in(revision.stack()).stream(),
-                        BindMountUsers.in(revision.stack(), localVolumes).stream()
-                            .filter(service -> runsOn(stack, service, node)))
-                    .distinct()
-                    .forEach(service -> services.add(new NodeSafety.Service(stack, service))));
+        .forEach((stack, revision) ->
+            Stream.concat(
+                    pinned.in(revision.stack()).stream(),
+                    BindMountUsers.in(revision.stack(), localVolumes).stream()
+                        .filter(service -> runsOn(stack, service, node)))
+                .distinct()
+                .forEach(service -> services.add(new NodeSafety.Service(stack, service))));
     return services;
   }
 
   /** A service with files on a local volume is pinned to the node where it runs. */
   private boolean runsOn(StackName stack, ServiceName service, NodeName node) {
     return tasks.list(stack).tasks().stream()
-        .anyMatch(
-            task ->
-                task.service().equals(service)
-                    && task.isRunning()
-                    && task.node().equals(Optional.of(node)));
+        .anyMatch(task ->
+            task.service().equals(service)
+                && task.isRunning()
+                && task.node().equals(Optional.of(node)));
   }
 }

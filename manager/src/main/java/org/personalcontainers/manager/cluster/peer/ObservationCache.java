@@ -85,14 +85,13 @@ final class ObservationCache {
     SortedMap<NodeName, Observation> changed = new TreeMap<>();
     pass.input()
         .observations()
-        .forEach(
-            (node, current) -> {
-              Optional<Observation> previous =
-                  Optional.ofNullable(old.get(node)).map(ObservationCache::withoutDurations);
-              if (!previous.equals(Optional.of(withoutDurations(current)))) {
-                changed.put(node, current);
-              }
-            });
+        .forEach((node, current) -> {
+          Optional<Observation> previous =
+              Optional.ofNullable(old.get(node)).map(ObservationCache::withoutDurations);
+          if (!previous.equals(Optional.of(withoutDurations(current)))) {
+            changed.put(node, current);
+          }
+        });
     return new PeerBroadcast.Observations(
         pass.term(), changed, new TreeSet<>(pass.input().observations().keySet()));
   }

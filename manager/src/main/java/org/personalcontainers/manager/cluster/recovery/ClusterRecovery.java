@@ -135,12 +135,11 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
   private LocalStore.Copy newestCopy() throws IOException {
     return store()
         .newest()
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "cannot recover on %s: its manager has no copy of the cluster state"
-                        .formatted(self),
-                    "run the command on another manager node, or restore /var/lib/personal-containers/manager from a backup"));
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "cannot recover on %s: its manager has no copy of the cluster state"
+                    .formatted(self),
+                "run the command on another manager node, or restore /var/lib/personal-containers/manager from a backup"));
   }
 
   private Findings examine(RequestContext request) throws IOException {
@@ -171,14 +170,13 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
     RecoveryLosses losses = new RecoveryLosses(copy, state, check, lost);
     List<RecoveryDiagnosis.NodeOutcome> outcomes =
         state.spec().nodes().values().stream()
-            .map(
-                node ->
-                    new RecoveryDiagnosis.NodeOutcome(
-                        node.name(),
-                        node.address(),
-                        check.managers().contains(node.name()),
-                        check.responds(node.name()),
-                        lost.contains(node.name())))
+            .map(node ->
+                new RecoveryDiagnosis.NodeOutcome(
+                    node.name(),
+                    node.address(),
+                    check.managers().contains(node.name()),
+                    check.responds(node.name()),
+                    lost.contains(node.name())))
             .toList();
     return new Findings(
         new RecoveryDiagnosis(
@@ -238,14 +236,13 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
       Map<NodeName, StorageHealth> health = new TreeMap<>();
       check
           .nodes()
-          .forEach(
-              (node, survey) -> {
-                observations.put(node, survey.observation());
-                survey
-                    .health()
-                    .flatMap(known -> known.storage().flatMap(Fact::ifKnown))
-                    .ifPresent(storage -> health.put(node, storage));
-              });
+          .forEach((node, survey) -> {
+            observations.put(node, survey.observation());
+            survey
+                .health()
+                .flatMap(known -> known.storage().flatMap(Fact::ifKnown))
+                .ifPresent(storage -> health.put(node, storage));
+          });
       return StorageRecoveryAssessment.of(
           state.planningInput(observations),
           lost,
@@ -287,11 +284,10 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
       List<NodeName> unknown =
           check.managers().stream()
               .filter(node -> !node.equals(check.self()))
-              .filter(
-                  node ->
-                      Optional.ofNullable(check.nodes().get(node))
-                          .flatMap(NodeSurvey::manager)
-                          .isEmpty())
+              .filter(node ->
+                  Optional.ofNullable(check.nodes().get(node))
+                      .flatMap(NodeSurvey::manager)
+                      .isEmpty())
               .toList();
       warnings.add(
           unknown.isEmpty()
@@ -308,11 +304,10 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
         if (volume instanceof VolumeRecord.Local local) {
           local.created().keySet().stream()
               .filter(lost::contains)
-              .forEach(
-                  node ->
-                      warnings.add(
-                          "volume \"%s\" is not replicated; its files on %s are lost"
-                              .formatted(name, node)));
+              .forEach(node ->
+                  warnings.add(
+                      "volume \"%s\" is not replicated; its files on %s are lost"
+                          .formatted(name, node)));
         }
       }
       for (VolumePins.Pin pin : new VolumePins(copy.documents().all()).all()) {

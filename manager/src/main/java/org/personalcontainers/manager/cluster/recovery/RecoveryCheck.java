@@ -73,15 +73,14 @@ record RecoveryCheck(
   }
 
   private void refuseIfRemoved() {
-    nodes.forEach(
-        (node, survey) -> {
-          if (survey.rejectsManager()) {
-            throw ApiException.conflict(
-                "cannot recover on %s: %s rejects its manager, because the cluster continues without it"
-                    .formatted(self, node),
-                "to use this node again, see \"An old node returns\" in docs/guides/disaster-recovery.md");
-          }
-        });
+    nodes.forEach((node, survey) -> {
+      if (survey.rejectsManager()) {
+        throw ApiException.conflict(
+            "cannot recover on %s: %s rejects its manager, because the cluster continues without it"
+                .formatted(self, node),
+            "to use this node again, see \"An old node returns\" in docs/guides/disaster-recovery.md");
+      }
+    });
   }
 
   private void refuseIfOthersHaveQuorum() {
@@ -103,11 +102,10 @@ record RecoveryCheck(
     List<NodeName> voters =
         managers.stream()
             .filter(this::responds)
-            .filter(
-                node ->
-                    node.equals(self)
-                        ? !logDamaged
-                        : otherManager(node).map(RecoveryCheck::canVote).orElse(true))
+            .filter(node ->
+                node.equals(self)
+                    ? !logDamaged
+                    : otherManager(node).map(RecoveryCheck::canVote).orElse(true))
             .toList();
     if (isMajority(voters.size())) {
       throw ApiException.conflict(

@@ -40,16 +40,15 @@ public record ShareService(ApiContext context) {
     input
         .spec()
         .sharesOrNone()
-        .forEach(
-            (name, config) ->
-                all.add(
-                    new ShareList.Share(
-                        name,
-                        config,
-                        name.path(),
-                        input.shareStatuses(name),
-                        ShareCheck.stacksUsing(context, name),
-                        new ShareCheck(input.spec()).hasBackups(name))));
+        .forEach((name, config) ->
+            all.add(
+                new ShareList.Share(
+                    name,
+                    config,
+                    name.path(),
+                    input.shareStatuses(name),
+                    ShareCheck.stacksUsing(context, name),
+                    new ShareCheck(input.spec()).hasBackups(name))));
     return new ShareList(all);
   }
 
@@ -82,12 +81,11 @@ public record ShareService(ApiContext context) {
     return Optional.ofNullable(context.state().spec().sharesOrNone().get(name))
         .flatMap(ShareSpec::password)
         .filter(current -> secrets.text(current).equals(Optional.of(password)))
-        .or(
-            () ->
-                IntStream.iterate(1, number -> number + 1)
-                    .mapToObj(number -> new SecretName("share." + name + "." + number))
-                    .filter(secret -> secrets.find(secret).isEmpty())
-                    .findFirst())
+        .or(() ->
+            IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> new SecretName("share." + name + "." + number))
+                .filter(secret -> secrets.find(secret).isEmpty())
+                .findFirst())
         .orElseThrow();
   }
 

@@ -137,10 +137,9 @@ public record SpecStackDeployer(
    */
   public static void updateTracing(ApiContext context, Attribution attribution)
       throws InterruptedException {
-    context.changeReadingStore(
-        state ->
-            of(context, Collections.emptySortedMap(), attribution)
-                .deploy(runningIngress(state), state, "tracing stack"));
+    context.changeReadingStore(state ->
+        of(context, Collections.emptySortedMap(), attribution)
+            .deploy(runningIngress(state), state, "tracing stack"));
   }
 
   /**
@@ -168,11 +167,10 @@ public record SpecStackDeployer(
 
   private static List<StackName> ingressToEnlarge(SortedMap<StackName, DesiredStack> stacks) {
     return IngressNetworks.runningIngress(stacks)
-        .filter(
-            name ->
-                stacks.get(name) instanceof DesiredStack.Running run
-                    && run.rollback().isEmpty()
-                    && run.ingressNetwork().orElse(0) < IngressNetworks.highestInUse(stacks))
+        .filter(name ->
+            stacks.get(name) instanceof DesiredStack.Running run
+                && run.rollback().isEmpty()
+                && run.ingressNetwork().orElse(0) < IngressNetworks.highestInUse(stacks))
         .stream()
         .toList();
   }
@@ -189,11 +187,10 @@ public record SpecStackDeployer(
     for (StackName name : names) {
       prepare(name, state.withStacks(desiredStacks), cause)
           .filter(deployment -> fits(writes, deployment.writes()))
-          .ifPresent(
-              deployment -> {
-                writes.addAll(deployment.writes());
-                desiredStacks.put(name, deployment.desired());
-              });
+          .ifPresent(deployment -> {
+            writes.addAll(deployment.writes());
+            desiredStacks.put(name, deployment.desired());
+          });
     }
     return new Proposal.Accepted(
         writes.isEmpty() ? state : state.withStacks(desiredStacks), writes);
@@ -213,11 +210,10 @@ public record SpecStackDeployer(
    */
   private boolean isCatalogueStack(StackName name) {
     return catalogueRequest(name)
-        .filter(
-            catalogueRequest ->
-                repository.revisions(name).stream()
-                    .limit(1)
-                    .allMatch(last -> last.text().equals(catalogueRequest.text())))
+        .filter(catalogueRequest ->
+            repository.revisions(name).stream()
+                .limit(1)
+                .allMatch(last -> last.text().equals(catalogueRequest.text())))
         .isPresent();
   }
 
@@ -254,19 +250,13 @@ public record SpecStackDeployer(
       case DesiredStack.Running run ->
           repository
               .current(name, run.content())
-              .filter(
-                  last ->
-                      !run.settings().equals(specSettings.content())
-                          || last.hasOutdatedVariables(state.spec(), state.stacks(), name)
-                          || last.lacksIngressNetworks(name, state.stacks()))
-              .flatMap(
-                  last ->
-                      prepare(
-                          name,
-                          state,
-                          redeployRequest(last, specSettings),
-                          Optional.of(last),
-                          cause));
+              .filter(last ->
+                  !run.settings().equals(specSettings.content())
+                      || last.hasOutdatedVariables(state.spec(), state.stacks(), name)
+                      || last.lacksIngressNetworks(name, state.stacks()))
+              .flatMap(last ->
+                  prepare(
+                      name, state, redeployRequest(last, specSettings), Optional.of(last), cause));
       case DesiredStack.Stopped _ -> Optional.empty();
       case DesiredStack.Removed _ ->
           catalogueRequest(name)
@@ -288,9 +278,8 @@ public record SpecStackDeployer(
         ? Optional.empty()
         : StackCatalogue.find(name.value())
             .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-            .map(
-                text ->
-                    new DeployStackRequest(name.value(), text, new TreeMap<>(), new TreeMap<>()));
+            .map(text ->
+                new DeployStackRequest(name.value(), text, new TreeMap<>(), new TreeMap<>()));
   }
 
   private Optional<Deployment> prepare(
@@ -335,10 +324,9 @@ public record SpecStackDeployer(
           .map(StackStateLookup::checkSize)
           .map(new VolumeLocationCheck(state, repository, name)::validate)
           .map(new TraefikNameCheck(state, repository, name, retention.inUse())::validate)
-          .map(
-              resolved ->
-                  StackStateLookup.desired(name, resolved, existing)
-                      .withSettings(specSettings.content()))
+          .map(resolved ->
+              StackStateLookup.desired(name, resolved, existing)
+                  .withSettings(specSettings.content()))
           .map(desired -> retention.withFallbacks(desired, revision))
           .map(desired -> new Deployment(withFiles(retention.writes(revision), parsed), desired));
     } catch (ApiException needsOperator) {

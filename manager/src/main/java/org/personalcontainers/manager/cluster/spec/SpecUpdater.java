@@ -121,11 +121,10 @@ public record SpecUpdater(ApiContext context) {
   /** These stacks change in the same commit as cluster.yml, so no backup can come first. */
   private List<StackUpdater> redeployedWithData(ClusterState before, ClusterState after) {
     return before.stacks().entrySet().stream()
-        .filter(
-            it ->
-                it.getValue() instanceof DesiredStack.Running old
-                    && after.stacks().get(it.getKey()) instanceof DesiredStack.Running next
-                    && !old.content().equals(next.content()))
+        .filter(it ->
+            it.getValue() instanceof DesiredStack.Running old
+                && after.stacks().get(it.getKey()) instanceof DesiredStack.Running next
+                && !old.content().equals(next.content()))
         .map(it -> new StackUpdater(context, it.getKey()))
         .filter(StackUpdater::hasDataToBackUp)
         .toList();
@@ -153,12 +152,10 @@ public record SpecUpdater(ApiContext context) {
           FloatingAddress.of(spec, node.name(), false)
               .filter(
                   it -> input.status(node.name()).isPresent() && !input.mayHoldVip(it.address()))
-              .flatMap(
-                  it ->
-                      context
-                          .agents()
-                          .trySend(
-                              node, AgentEndpoints.CHECK_VIP.call(it), AgentConnector.TIMEOUT));
+              .flatMap(it ->
+                  context
+                      .agents()
+                      .trySend(node, AgentEndpoints.CHECK_VIP.call(it), AgentConnector.TIMEOUT));
       if (result.isPresent()) {
         var problem = result.get().problem();
         if (problem.isPresent()) {
@@ -263,27 +260,23 @@ public record SpecUpdater(ApiContext context) {
           created.bricks().subList(0, created.bricks().size() - (hasArbiter ? 1 : 0));
       List<NodeName> targets =
           layout.replicaNodes().stream()
-              .filter(
-                  node ->
-                      replicas.stream()
-                          .noneMatch(
-                              brick -> brick.node().equals(node) && layout.wants(brick, false)))
+              .filter(node ->
+                  replicas.stream()
+                      .noneMatch(brick -> brick.node().equals(node) && layout.wants(brick, false)))
               .toList();
       if (targets.isEmpty()) {
         return;
       }
       BrickLocation source =
           replicas.stream()
-              .filter(
-                  brick ->
-                      created.brickChanges().isTrusted(brick) && mayBeIntact(input, volume, brick))
+              .filter(brick ->
+                  created.brickChanges().isTrusted(brick) && mayBeIntact(input, volume, brick))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      ApiException.conflict(
-                          "cannot create a new brick of volume \"%s\": no reachable node has a complete copy; nothing was changed"
-                              .formatted(volume),
-                          "start the nodes that have its bricks and mount their disks; for details, run: pcctl volume status"));
+              .orElseThrow(() ->
+                  ApiException.conflict(
+                      "cannot create a new brick of volume \"%s\": no reachable node has a complete copy; nothing was changed"
+                          .formatted(volume),
+                      "start the nodes that have its bricks and mount their disks; for details, run: pcctl volume status"));
       measure(input, source.node(), source.path())
           .ifPresent(data -> targets.forEach(node -> checkSpace(input, layout.spec(), node, data)));
     }
@@ -292,13 +285,12 @@ public record SpecUpdater(ApiContext context) {
         PlanningInput input, VolumeName volume, BrickLocation brick) {
       return input
           .status(brick.node())
-          .filter(
-              status ->
-                  status
-                      .bricks()
-                      .ifKnown()
-                      .map(roots -> isClaimed(roots.get(volume), brick))
-                      .orElse(true))
+          .filter(status ->
+              status
+                  .bricks()
+                  .ifKnown()
+                  .map(roots -> isClaimed(roots.get(volume), brick))
+                  .orElse(true))
           .isPresent();
     }
 
@@ -311,9 +303,8 @@ public record SpecUpdater(ApiContext context) {
       Optional<HostPath> missingDisk =
           input
               .status(node)
-              .flatMap(
-                  status ->
-                      status.host().flatMap(host -> host.missingDisk(volume.brickRoot())).ifKnown())
+              .flatMap(status ->
+                  status.host().flatMap(host -> host.missingDisk(volume.brickRoot())).ifKnown())
               .flatMap(disk -> disk);
       if (missingDisk.isPresent()) {
         throw ApiException.conflict(
@@ -400,11 +391,10 @@ public record SpecUpdater(ApiContext context) {
     Proposal.Accepted validatedNextState(ClusterState state) {
       StorageDriverChangeCheck.check(state.ledger(), state.spec(), yaml)
           .or(() -> AdoptedBrickCheck.check(state.ledger(), spec))
-          .ifPresent(
-              problem -> {
-                throw ApiException.unprocessable(
-                    problem.problem() + "; nothing was changed", problem.remedy());
-              });
+          .ifPresent(problem -> {
+            throw ApiException.unprocessable(
+                problem.problem() + "; nothing was changed", problem.remedy());
+          });
       checkSettings(state);
       checkAlertSecrets(state);
       new ShareCheck(spec).checkRemovals(context);

@@ -172,10 +172,9 @@ public record VolumeReplicationService(ApiContext context) {
           directories.stream()
               .filter(directory -> directory.node().equals(from.get()))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      ApiException.notFound(
-                          "no node \"" + from.get() + "\"", "to list nodes, run: pcctl node ls")));
+              .orElseThrow(() ->
+                  ApiException.notFound(
+                      "no node \"" + from.get() + "\"", "to list nodes, run: pcctl node ls")));
     }
     List<Directory> withFiles =
         directories.stream().filter(directory -> directory.contents().mayHaveFiles()).toList();

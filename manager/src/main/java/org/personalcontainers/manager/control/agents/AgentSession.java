@@ -116,11 +116,10 @@ final class AgentSession implements AutoCloseable {
 
   /** Sets the state last, so that it stays idle if no thread can be started. */
   private void startObserve(PendingObservation request) {
-    threads.execute(
-        () -> {
-          ObserveResult result = observeSafely(request);
-          loop.execute(() -> complete(request, result));
-        });
+    threads.execute(() -> {
+      ObserveResult result = observeSafely(request);
+      loop.execute(() -> complete(request, result));
+    });
     observeState = ObserveState.OBSERVING;
   }
 
@@ -175,22 +174,18 @@ final class AgentSession implements AutoCloseable {
       long deadline,
       Consumer<StepResult> callback) {
     if (stepsInFlight >= MAX_STEPS_IN_FLIGHT) {
-      loop.execute(
-          () ->
-              callback.accept(
-                  new StepResult.Retry("too many steps are already running on this node")));
+      loop.execute(() ->
+          callback.accept(new StepResult.Retry("too many steps are already running on this node")));
       return;
     }
     BoundedHttpClient client =
         Optional.ofNullable(idle.pollFirst()).orElseGet(() -> connector.connect(node));
     Optional<BoundedHttpClient> tokenClient = via.map(other -> other.connector.connect(other.node));
-    threads.execute(
-        () -> {
-          StepResult result =
-              callSafely(() -> dispatch(client, fence, step, tokenClient, deadline));
-          tokenClient.ifPresent(BoundedHttpClient::close);
-          loop.execute(() -> complete(client, result, callback));
-        });
+    threads.execute(() -> {
+      StepResult result = callSafely(() -> dispatch(client, fence, step, tokenClient, deadline));
+      tokenClient.ifPresent(BoundedHttpClient::close);
+      loop.execute(() -> complete(client, result, callback));
+    });
     stepsInFlight++;
   }
 

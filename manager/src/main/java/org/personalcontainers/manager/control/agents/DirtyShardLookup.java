@@ -34,12 +34,10 @@ public record DirtyShardLookup(
     for (BrickLocation brick : bricks) {
       var call = AgentEndpoints.LIST_DIRTY_SHARDS.call(new DirtyShards.Query(brick.path(), volume));
       var _ =
-          responses.submit(
-              () ->
-                  new Response(
-                      brick,
-                      spec.node(brick.node())
-                          .flatMap(node -> agents.trySend(node, call, TIMEOUT))));
+          responses.submit(() ->
+              new Response(
+                  brick,
+                  spec.node(brick.node()).flatMap(node -> agents.trySend(node, call, TIMEOUT))));
     }
     Set<BrickLocation> responded = new HashSet<>();
     SortedSet<Integer> shards = new TreeSet<>();
@@ -48,11 +46,10 @@ public record DirtyShardLookup(
         Response response = responses.take().resultNow();
         response
             .shards()
-            .ifPresent(
-                found -> {
-                  responded.add(response.brick());
-                  shards.addAll(found.numbers());
-                });
+            .ifPresent(found -> {
+              responded.add(response.brick());
+              shards.addAll(found.numbers());
+            });
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -120,17 +120,16 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
     if (!nodes.equals(checkedNodes)) {
       sessions
           .values()
-          .removeIf(
-              session -> {
-                boolean unchanged =
-                    Optional.ofNullable(nodes.get(session.node().name()))
-                        .filter(node -> node.address().equals(session.node().address()))
-                        .isPresent();
-                if (!unchanged) {
-                  session.close();
-                }
-                return !unchanged;
-              });
+          .removeIf(session -> {
+            boolean unchanged =
+                Optional.ofNullable(nodes.get(session.node().name()))
+                    .filter(node -> node.address().equals(session.node().address()))
+                    .isPresent();
+            if (!unchanged) {
+              session.close();
+            }
+            return !unchanged;
+          });
     }
     checkedNodes = nodes;
     return Optional.ofNullable(nodes.get(name))

@@ -153,10 +153,9 @@ public record OperationService(ApiContext context) {
   private static Operation find(Operations operations, OperationId id) {
     return operations
         .get(id)
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "no operation " + id, "to list operations, run: pcctl operation ls"));
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "no operation " + id, "to list operations, run: pcctl operation ls"));
   }
 
   private OperationList.Item commit(

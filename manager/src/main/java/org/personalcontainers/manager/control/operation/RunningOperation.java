@@ -17,23 +17,21 @@ import org.personalcontainers.manager.control.request.ApiContext;
 public record RunningOperation(ApiContext context, Operation operation, Duration elapsed) {
   /** Does nothing if the operation has changed, for example because it was canceled. */
   public void commit(StateChangeRequest change) throws InterruptedException {
-    context.changeReadingStore(
-        state ->
-            state.ledger().operations().all().contains(operation)
-                ? change.apply(state)
-                : new Proposal.Accepted(state));
+    context.changeReadingStore(state ->
+        state.ledger().operations().all().contains(operation)
+            ? change.apply(state)
+            : new Proposal.Accepted(state));
   }
 
   /** Enters the next phase together with a change, unless another operation excludes that phase. */
   public void enter(OperationTask next, StateChangeRequest change) throws InterruptedException {
     Operation advanced = operation.withTask(next);
-    commit(
-        state -> {
-          Operations operations = state.ledger().operations();
-          return !operations.allows(operation, next)
-              ? new Proposal.Accepted(state)
-              : change.apply(state.with(state.ledger().with(operations.with(advanced))));
-        });
+    commit(state -> {
+      Operations operations = state.ledger().operations();
+      return !operations.allows(operation, next)
+          ? new Proposal.Accepted(state)
+          : change.apply(state.with(state.ledger().with(operations.with(advanced))));
+    });
   }
 
   public void enter(OperationTask next) throws InterruptedException {

@@ -66,10 +66,9 @@ public record VolumeDeletionService(ApiContext context) {
     List<String> users = new ArrayList<>();
     StackRepository.of(context)
         .running(state.stacks())
-        .forEach(
-            (stack, revision) ->
-                BindMountUsers.in(revision.stack(), mountPoints)
-                    .forEach(service -> users.add(stack + "_" + service)));
+        .forEach((stack, revision) ->
+            BindMountUsers.in(revision.stack(), mountPoints)
+                .forEach(service -> users.add(stack + "_" + service)));
     if (!users.isEmpty()) {
       throw ApiException.conflict(
           "cannot delete volume " + name + ": these services use it: " + String.join(", ", users),
@@ -85,18 +84,16 @@ public record VolumeDeletionService(ApiContext context) {
     for (NodeName node : state.spec().nodes().keySet()) {
       input
           .known(node, NodeStatus::mounts)
-          .orElseThrow(
-              () ->
-                  ApiException.conflict(
-                      "cannot delete volume %s: node %s does not report its mounts"
-                          .formatted(name, node),
-                      "all nodes must be reachable; to check them, run: pcctl cluster status"))
-          .forEach(
-              (point, mount) -> {
-                if (sources.contains(mount.source())) {
-                  mountPoints.add(point);
-                }
-              });
+          .orElseThrow(() ->
+              ApiException.conflict(
+                  "cannot delete volume %s: node %s does not report its mounts"
+                      .formatted(name, node),
+                  "all nodes must be reachable; to check them, run: pcctl cluster status"))
+          .forEach((point, mount) -> {
+            if (sources.contains(mount.source())) {
+              mountPoints.add(point);
+            }
+          });
     }
     return mountPoints;
   }

@@ -117,10 +117,8 @@ record BackupPlanner(
     for (NodeStatus status : input.statuses().values()) {
       status.jobs().stream()
           .map(JobReport::id)
-          .filter(
-              job ->
-                  job.operation().equals(steps.operation().id())
-                      && isObsolete.test(status.node(), job))
+          .filter(job ->
+              job.operation().equals(steps.operation().id()) && isObsolete.test(status.node(), job))
           .forEach(job -> steps.add(new HostStep.RemoveJob(status.node(), job)));
     }
   }
@@ -140,11 +138,10 @@ record BackupPlanner(
         next.job() instanceof BackgroundJob.Backup(BackupJob job, _)
             && (job instanceof BackupJob.SaveManifest || job instanceof BackupJob.Forget);
     return Stream.concat(Stream.of(next.node()), input.spec().nodes().keySet().stream())
-        .filter(
-            node ->
-                next.movable()
-                    && !isLost(node)
-                    && (!needsManager || input.raftMembers().contains(node)))
+        .filter(node ->
+            next.movable()
+                && !isLost(node)
+                && (!needsManager || input.raftMembers().contains(node)))
         .min(Comparator.comparing(node -> !hasJob(node, id)))
         .orElse(next.node());
   }

@@ -113,9 +113,8 @@ final class BlockVolumePlanner {
     return placement
         .status(node)
         .flatMap(status -> status.device(volume))
-        .filter(
-            device ->
-                device.state() == BlockStatus.State.MOUNTED && isRecorded(volume, node, device))
+        .filter(device ->
+            device.state() == BlockStatus.State.MOUNTED && isRecorded(volume, node, device))
         .isPresent();
   }
 
@@ -130,16 +129,14 @@ final class BlockVolumePlanner {
   private void detachUnrecorded(NodeName node) {
     placement
         .status(node)
-        .ifPresent(
-            status ->
-                status
-                    .devices()
-                    .forEach(
-                        (volume, device) -> {
-                          if (!isRecorded(volume, node, device)) {
-                            detach(volume, node, device.generation());
-                          }
-                        }));
+        .ifPresent(status ->
+            status
+                .devices()
+                .forEach((volume, device) -> {
+                  if (!isRecorded(volume, node, device)) {
+                    detach(volume, node, device.generation());
+                  }
+                }));
   }
 
   private void planHeld(BlockVolumeName volume, BlockLedger.Volume record) {
@@ -167,11 +164,9 @@ final class BlockVolumePlanner {
     } else {
       Optional.ofNullable(placement.claims().get(volume))
           .map(BlockPlacement.Claim::group)
-          .ifPresent(
-              group ->
-                  device.ifPresentOrElse(
-                      found -> grow(volume, node, found, group),
-                      () -> attach(volume, record, group)));
+          .ifPresent(group ->
+              device.ifPresentOrElse(
+                  found -> grow(volume, node, found, group), () -> attach(volume, record, group)));
     }
   }
 
@@ -198,18 +193,15 @@ final class BlockVolumePlanner {
     boolean attachedElsewhere =
         input.statuses().keySet().stream()
             .filter(other -> !ledger.fenced().contains(other))
-            .anyMatch(
-                other ->
-                    placement.status(other).flatMap(status -> status.device(volume)).isPresent());
+            .anyMatch(other ->
+                placement.status(other).flatMap(status -> status.device(volume)).isPresent());
     if (!ledger.fenced().stream().allMatch(fenceCheck::isConfirmed)) {
       await(volume, node, "a majority of the bricks to enforce the fence");
     } else if (!ledger.fenced().isEmpty()
         && placement
             .status(node)
-            .filter(
-                status ->
-                    status.fenceEnforced()
-                        && status.fence().generation() == ledger.fenceGeneration())
+            .filter(status ->
+                status.fenceEnforced() && status.fence().generation() == ledger.fenceGeneration())
             .isEmpty()) {
       await(volume, node, "the node to stop using the bricks of fenced nodes");
     } else if (attachedElsewhere) {
@@ -230,9 +222,8 @@ final class BlockVolumePlanner {
 
   private Optional<HostPath> savedShards(BlockVolumeName volume) {
     return input.ledger().operations().running(OperationTask.ResolveCopies.class).stream()
-        .filter(
-            task ->
-                task.name().equals(volume) && task.phase() == OperationTask.DataTask.Phase.WORKING)
+        .filter(task ->
+            task.name().equals(volume) && task.phase() == OperationTask.DataTask.Phase.WORKING)
         .map(task -> task.saveDirectory(task.keep()))
         .findFirst();
   }

@@ -30,12 +30,11 @@ record BrickFencePlanner(PlanningInput input, BlockPlacement placement, PlanBuil
     fenced.removeIf(this::canReadmit);
     ledger()
         .volumes()
-        .forEach(
-            (volume, record) ->
-                record
-                    .holder()
-                    .filter(node -> placement.isLost(node) && !placement.belongsOn(volume, node))
-                    .ifPresent(fenced::add));
+        .forEach((volume, record) ->
+            record
+                .holder()
+                .filter(node -> placement.isLost(node) && !placement.belongsOn(volume, node))
+                .ifPresent(fenced::add));
     List<BrickFence> newer =
         statuses()
             .map(BlockStatus::fence)
@@ -86,10 +85,9 @@ record BrickFencePlanner(PlanningInput input, BlockPlacement placement, PlanBuil
     return ledger().heldBy(node).isEmpty()
         && placement
             .status(node)
-            .filter(
-                status ->
-                    status.devices().isEmpty()
-                        && status.closedGeneration() >= ledger().fenceGeneration())
+            .filter(status ->
+                status.devices().isEmpty()
+                    && status.closedGeneration() >= ledger().fenceGeneration())
             .isPresent();
   }
 

@@ -141,10 +141,8 @@ final class DockerGidPlanner implements ResourcePlanner {
   /** Files in a local volume are owned by the node's current GID. */
   private static boolean hasLocalVolume(PlanningInput input, NodeName node) {
     return input.ledger().volumes().values().stream()
-        .anyMatch(
-            volumeRecord ->
-                volumeRecord instanceof VolumeRecord.Local local
-                    && local.created().containsKey(node));
+        .anyMatch(volumeRecord ->
+            volumeRecord instanceof VolumeRecord.Local local && local.created().containsKey(node));
   }
 
   private static void align(
@@ -152,22 +150,19 @@ final class DockerGidPlanner implements ResourcePlanner {
       SortedMap<NodeName, GroupId> gids,
       GroupId desired,
       PlanBuilder builder) {
-    gids.forEach(
-        (node, gid) -> {
-          if (gid.equals(desired)) {
-            return;
-          }
-          if (hasLocalVolume(input, node)) {
-            builder.addWaiting(SUBJECT, node, localFilesConflict(gid, desired));
-          } else {
-            builder.add(
-                SUBJECT,
-                new HostStep.SetDockerGid(
-                    node,
-                    desired,
-                    Optional.of(gid).filter(_ -> mayRunAdoptedServices(input, node))));
-          }
-        });
+    gids.forEach((node, gid) -> {
+      if (gid.equals(desired)) {
+        return;
+      }
+      if (hasLocalVolume(input, node)) {
+        builder.addWaiting(SUBJECT, node, localFilesConflict(gid, desired));
+      } else {
+        builder.add(
+            SUBJECT,
+            new HostStep.SetDockerGid(
+                node, desired, Optional.of(gid).filter(_ -> mayRunAdoptedServices(input, node))));
+      }
+    });
   }
 
   private static boolean mayRunAdoptedServices(PlanningInput input, NodeName node) {

@@ -85,11 +85,10 @@ final class DrainVolumePlanner {
         .target()
         .filter(target -> placement.mayTake(target, claim.group()))
         .flatMap(input::member)
-        .filter(
-            target ->
-                claim.group().volumes().stream().anyMatch(volume -> isAwaited(volume, target))
-                    || placement.services(claim.group()).stream()
-                        .anyMatch(it -> it.awaitsHealthcheck().isPresent() && !it.isCrashLooping()))
+        .filter(target ->
+            claim.group().volumes().stream().anyMatch(volume -> isAwaited(volume, target))
+                || placement.services(claim.group()).stream()
+                    .anyMatch(it -> it.awaitsHealthcheck().isPresent() && !it.isCrashLooping()))
         .isPresent();
   }
 

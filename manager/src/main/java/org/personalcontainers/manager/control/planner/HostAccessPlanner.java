@@ -28,9 +28,8 @@ final class HostAccessPlanner implements ResourcePlanner {
       SortedMap<String, HostAccessStatus.Grant> grants = new TreeMap<>();
       Stream.concat(
               recorded.stream()
-                  .filter(
-                      grant ->
-                          desired.contains(grant.access()) || mayBeInUse(input, grant.access())),
+                  .filter(grant ->
+                      desired.contains(grant.access()) || mayBeInUse(input, grant.access())),
               desired.stream().flatMap(access -> placement.grant(access, node).stream()))
           .forEach(grant -> grants.put(grant.access().id(), grant));
       var step = new HostStep.WriteGrants(node, List.copyOf(grants.values()));
@@ -47,23 +46,20 @@ final class HostAccessPlanner implements ResourcePlanner {
   private static boolean mayBeInUse(PlanningInput input, HostAccess access) {
     return input
             .observedStacks()
-            .map(
-                stacks ->
-                    stacks.values().stream()
-                        .flatMap(stack -> stack.services().values().stream())
-                        .anyMatch(
-                            service ->
-                                service
-                                    .scheduling()
-                                    .filter(it -> it.constraints().contains(access.constraint()))
-                                    .isPresent()))
+            .map(stacks ->
+                stacks.values().stream()
+                    .flatMap(stack -> stack.services().values().stream())
+                    .anyMatch(service ->
+                        service
+                            .scheduling()
+                            .filter(it -> it.constraints().contains(access.constraint()))
+                            .isPresent()))
             .orElse(true)
         || input.stacks().values().stream()
-            .anyMatch(
-                stack ->
-                    stack instanceof DesiredStack.Running run
-                        && run.gate()
-                            .filter(gate -> gate.status() == HealthGate.Status.PENDING)
-                            .isPresent());
+            .anyMatch(stack ->
+                stack instanceof DesiredStack.Running run
+                    && run.gate()
+                        .filter(gate -> gate.status() == HealthGate.Status.PENDING)
+                        .isPresent());
   }
 }

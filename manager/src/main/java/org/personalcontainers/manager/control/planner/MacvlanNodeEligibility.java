@@ -98,9 +98,8 @@ record MacvlanNodeEligibility(PlanningInput input, NetworkSpec.Macvlan macvlan) 
         NetworkSpec.Macvlan macvlan, Fact<MachineStatus> machine) {
       return machine
           .ifKnown()
-          .filter(
-              observed ->
-                  observed.interfaces().filter(all -> !has(all, macvlan.parent())).isPresent())
+          .filter(observed ->
+              observed.interfaces().filter(all -> !has(all, macvlan.parent())).isPresent())
           .map(observed -> reason(macvlan, observed));
     }
 

@@ -337,10 +337,9 @@ final class MacvlanPlanner implements ResourcePlanner {
           .managers()
           .filter(coverage::getsRange)
           .findFirst()
-          .map(
-              manager ->
-                  new Reason.Prerequisite(
-                      "the network's per-node configuration to be created on " + manager.node()))
+          .map(manager ->
+              new Reason.Prerequisite(
+                  "the network's per-node configuration to be created on " + manager.node()))
           .ifPresent(reason -> builder.addWaiting(subject(), reason));
     }
   }

@@ -61,10 +61,8 @@ final class MacvlanRoutePlanner implements ResourcePlanner {
     for (IpAddress address : addresses) {
       access
           .flatMap(it -> it.wiredLanOf(address))
-          .ifPresent(
-              lan ->
-                  routes.add(
-                      new MacvlanRoute(new Subnet(address, 32), lan.parent(), lan.source())));
+          .ifPresent(lan ->
+              routes.add(new MacvlanRoute(new Subnet(address, 32), lan.parent(), lan.source())));
     }
     var step = new HostStep.WriteMacvlanRoutes(node.name(), routes);
     if (!step.destinations().equals(observed.get())) {

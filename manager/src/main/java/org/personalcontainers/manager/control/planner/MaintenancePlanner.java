@@ -229,18 +229,16 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
     return service(
             it -> it.placement().filter(tasks -> tasks.nodes().contains(member.id())).isPresent(),
             "leave " + node)
-        .or(
-            () ->
-                input.ledger().blocks().heldBy(node).stream()
-                    .filter(volume -> !blocks.belongsOn(volume, node))
-                    .findFirst()
-                    .map(volume -> "volume " + volume + " to leave " + node))
-        .or(
-            () ->
-                blocks.claims().values().stream()
-                    .filter(claim -> isMoving(blocks, claim))
-                    .findFirst()
-                    .map(claim -> "stack " + claim.stack() + " to start with its volumes"))
+        .or(() ->
+            input.ledger().blocks().heldBy(node).stream()
+                .filter(volume -> !blocks.belongsOn(volume, node))
+                .findFirst()
+                .map(volume -> "volume " + volume + " to leave " + node))
+        .or(() ->
+            blocks.claims().values().stream()
+                .filter(claim -> isMoving(blocks, claim))
+                .findFirst()
+                .map(claim -> "stack " + claim.stack() + " to start with its volumes"))
         .or(this::startingService);
   }
 
@@ -251,10 +249,9 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
   private boolean isMoving(BlockPlacement blocks, BlockPlacement.Claim claim) {
     return claim.target().filter(target -> blocks.mayTake(target, claim.group())).isPresent()
         && input.observedStack(claim.stack()).stream()
-            .flatMap(
-                stack ->
-                    claim.group().services().stream()
-                        .flatMap(name -> Stream.ofNullable(stack.services().get(name))))
+            .flatMap(stack ->
+                claim.group().services().stream()
+                    .flatMap(name -> Stream.ofNullable(stack.services().get(name))))
             .anyMatch(
                 service -> service.running() < service.desired() && !service.isCrashLooping());
   }
@@ -271,13 +268,11 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
   private Optional<String> service(Predicate<ServiceStatus> matches, String action) {
     return input
         .observedStacks()
-        .map(
-            stacks ->
-                stacks.entrySet().stream()
-                    .filter(
-                        stack -> stack.getValue().services().values().stream().anyMatch(matches))
-                    .findFirst()
-                    .map(stack -> "stack " + stack.getKey() + " to " + action))
+        .map(stacks ->
+            stacks.entrySet().stream()
+                .filter(stack -> stack.getValue().services().values().stream().anyMatch(matches))
+                .findFirst()
+                .map(stack -> "stack " + stack.getKey() + " to " + action))
         .orElse(Optional.of("the swarm to report its services"));
   }
 
@@ -293,11 +288,10 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
 
   private Optional<String> heal() {
     return NodeOutageSafetyCheck.volumesOn(input, task.node()).stream()
-        .filter(
-            name ->
-                input.pendingHeals(name).orElse(1) > 0
-                    || input.volume(name).orElseThrow().bricks().stream()
-                        .anyMatch(brick -> !brick.isOnline()))
+        .filter(name ->
+            input.pendingHeals(name).orElse(1) > 0
+                || input.volume(name).orElseThrow().bricks().stream()
+                    .anyMatch(brick -> !brick.isOnline()))
         .findFirst()
         .map(name -> "volume " + name + " to heal");
   }

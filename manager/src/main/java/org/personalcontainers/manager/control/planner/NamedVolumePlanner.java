@@ -222,11 +222,10 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
     long bytes =
         input.statuses().values().stream()
             .flatMap(node -> node.job(steps.operation().job("measure-source")).stream())
-            .mapToLong(
-                job ->
-                    job instanceof JobStatus.Succeeded(String result)
-                        ? DataUsage.decode(result).bytes()
-                        : 0)
+            .mapToLong(job ->
+                job instanceof JobStatus.Succeeded(String result)
+                    ? DataUsage.decode(result).bytes()
+                    : 0)
             .max()
             .orElse(0);
     for (Copy copy : task.copies()) {
@@ -312,14 +311,13 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   /** Returns the nodes on which a container can have the files open. */
   private Stream<NodeName> mayUse(DataLocation location) {
     return input.spec().nodes().keySet().stream()
-        .filter(
-            node ->
-                switch (location) {
-                  case DataLocation.Block(var volume) ->
-                      input.ledger().blocks().holder(volume).equals(Optional.of(node));
-                  case DataLocation.Local local -> local.node().equals(node);
-                  case DataLocation.Shared _ -> true;
-                });
+        .filter(node ->
+            switch (location) {
+              case DataLocation.Block(var volume) ->
+                  input.ledger().blocks().holder(volume).equals(Optional.of(node));
+              case DataLocation.Local local -> local.node().equals(node);
+              case DataLocation.Shared _ -> true;
+            });
   }
 
   /** Reports what is missing. A job that starts too early after a reboot would fail. */
@@ -364,12 +362,11 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
         .blocks()
         .volume(volume)
         .filter(record -> record.created() && record.holder().equals(Optional.of(node)))
-        .flatMap(
-            record ->
-                placement
-                    .status(node)
-                    .flatMap(status -> status.device(volume))
-                    .filter(device -> device.generation() == record.generation()))
+        .flatMap(record ->
+            placement
+                .status(node)
+                .flatMap(status -> status.device(volume))
+                .filter(device -> device.generation() == record.generation()))
         .filter(device -> device.state() == BlockStatus.State.MOUNTED);
   }
 }

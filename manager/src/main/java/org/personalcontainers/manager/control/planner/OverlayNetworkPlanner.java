@@ -36,10 +36,9 @@ final class OverlayNetworkPlanner implements ResourcePlanner {
         .flatMap(stack -> IngressNetworks.usedBy(stack.getKey(), stack.getValue()).stream())
         .distinct()
         .filter(number -> !view.cluster().networks().containsKey(IngressNetworks.name(number)))
-        .forEach(
-            number ->
-                poolNetwork(number, input.spec(), view)
-                    .ifPresent(network -> compare(view, network, builder)));
+        .forEach(number ->
+            poolNetwork(number, input.spec(), view)
+                .ifPresent(network -> compare(view, network, builder)));
     for (NetworkName name : view.cluster().networks().keySet()) {
       if (!input.spec().networks().containsKey(name)
           && !belongsToStack(name, view)
@@ -74,13 +73,12 @@ final class OverlayNetworkPlanner implements ResourcePlanner {
   private static boolean isUsedInSpec(Subnet subnet, ClusterSpec spec) {
     return spec.nodes().values().stream().anyMatch(node -> subnet.contains(node.address()))
         || spec.networks().values().stream()
-            .anyMatch(
-                network ->
-                    switch (network) {
-                      case NetworkSpec.Overlay overlay ->
-                          overlay.subnet().filter(subnet::overlaps).isPresent();
-                      case NetworkSpec.Macvlan macvlan -> subnet.overlaps(macvlan.subnet());
-                    });
+            .anyMatch(network ->
+                switch (network) {
+                  case NetworkSpec.Overlay overlay ->
+                      overlay.subnet().filter(subnet::overlaps).isPresent();
+                  case NetworkSpec.Macvlan macvlan -> subnet.overlaps(macvlan.subnet());
+                });
   }
 
   /** A stack's own networks are removed with the stack. */

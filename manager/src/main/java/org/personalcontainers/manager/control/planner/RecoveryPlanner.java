@@ -115,16 +115,13 @@ final class RecoveryPlanner implements ResourcePlanner {
     return glusterVolumes(input)
         .flatMap(volume -> volumePhase(input, task, volume).stream())
         .findFirst()
-        .or(
-            () ->
-                task.lostNodes().stream()
-                    .filter(node -> ledger.peers().containsKey(node) && !ledger.hasBrickOn(node))
-                    .filter(
-                        _ ->
-                            glusterVolumes(input)
-                                .anyMatch(volume -> isAvailable(input, task, volume)))
-                    .findAny()
-                    .map(_ -> "removing the lost nodes from the Gluster pool"));
+        .or(() ->
+            task.lostNodes().stream()
+                .filter(node -> ledger.peers().containsKey(node) && !ledger.hasBrickOn(node))
+                .filter(
+                    _ -> glusterVolumes(input).anyMatch(volume -> isAvailable(input, task, volume)))
+                .findAny()
+                .map(_ -> "removing the lost nodes from the Gluster pool"));
   }
 
   private static Optional<String> volumePhase(

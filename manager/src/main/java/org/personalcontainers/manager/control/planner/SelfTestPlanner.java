@@ -53,11 +53,10 @@ final class SelfTestPlanner implements ResourcePlanner {
   private static List<HostPath> directories(PlanningInput input, NodeName node) {
     Stream<HostPath> roots =
         input.ledger().volumes().values().stream()
-            .flatMap(
-                it ->
-                    it instanceof VolumeRecord.Created volume
-                        ? volume.bricks().stream()
-                        : Stream.empty())
+            .flatMap(it ->
+                it instanceof VolumeRecord.Created volume
+                    ? volume.bricks().stream()
+                    : Stream.empty())
             .filter(brick -> brick.node().equals(node) && brick.adoptedPath().isEmpty())
             .map(BrickLocation::root);
     return Stream.concat(Stream.of(STATE), roots).toList();

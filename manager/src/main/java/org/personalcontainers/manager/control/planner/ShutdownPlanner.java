@@ -87,11 +87,10 @@ public record ShutdownPlanner(PlanningInput input, Operation operation) {
     }
     task()
         .bootIds()
-        .forEach(
-            (node, bootId) ->
-                job(bootId)
-                    .filter(_ -> input.status(node).isPresent() && !hasBooted(node))
-                    .ifPresent(job -> steps.job(node, jobId().name(), job)));
+        .forEach((node, bootId) ->
+            job(bootId)
+                .filter(_ -> input.status(node).isPresent() && !hasBooted(node))
+                .ifPresent(job -> steps.job(node, jobId().name(), job)));
   }
 
   public String activity() {

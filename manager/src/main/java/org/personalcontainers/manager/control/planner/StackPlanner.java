@@ -84,10 +84,9 @@ final class StackPlanner implements ResourcePlanner {
       case Fact.Unknown<SortedMap<StackName, StackStatus>>(String reason) ->
           desiredStacks
               .keySet()
-              .forEach(
-                  name ->
-                      builder.addWaiting(
-                          subject(name), prerequisites.view().via(), new Reason.Unknown(reason)));
+              .forEach(name ->
+                  builder.addWaiting(
+                      subject(name), prerequisites.view().via(), new Reason.Unknown(reason)));
     }
   }
 
@@ -100,15 +99,14 @@ final class StackPlanner implements ResourcePlanner {
       SortedMap<StackName, StackStatus> observed,
       StackPrerequisites prerequisites,
       PlanBuilder builder) {
-    desiredStacks.forEach(
-        (name, desired) -> {
-          Optional<StackStatus> actual = Optional.ofNullable(observed.get(name));
-          switch (desired) {
-            case DesiredStack.Running run -> compare(name, run, actual, prerequisites, builder);
-            case DesiredStack.Removed _, DesiredStack.Stopped _ ->
-                actual.ifPresent(running -> remove(name, running, prerequisites, builder));
-          }
-        });
+    desiredStacks.forEach((name, desired) -> {
+      Optional<StackStatus> actual = Optional.ofNullable(observed.get(name));
+      switch (desired) {
+        case DesiredStack.Running run -> compare(name, run, actual, prerequisites, builder);
+        case DesiredStack.Removed _, DesiredStack.Stopped _ ->
+            actual.ifPresent(running -> remove(name, running, prerequisites, builder));
+      }
+    });
     observed.keySet().stream()
         .filter(name -> !desiredStacks.containsKey(name))
         .forEach(name -> builder.addWaiting(subject(name), new Reason.Unmanaged()));
@@ -171,11 +169,9 @@ final class StackPlanner implements ResourcePlanner {
     SortedMap<ServiceName, ContentHash> contents = new TreeMap<>();
     actual
         .map(StackStatus::services)
-        .ifPresent(
-            services ->
-                services.forEach(
-                    (name, service) ->
-                        contents.put(name, service.content().orElse(ContentHash.of(new byte[0])))));
+        .ifPresent(services ->
+            services.forEach((name, service) ->
+                contents.put(name, service.content().orElse(ContentHash.of(new byte[0])))));
     return contents;
   }
 

@@ -48,15 +48,11 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker, PlanningInpu
         .filter(network -> !view.cluster().networks().containsKey(network))
         .findFirst()
         .map(network -> "network " + network + " to be created")
-        .or(
-            () ->
-                IngressNetworks.runningIngress(input.stacks())
-                    .filter(ingress -> !ingress.equals(name))
-                    .flatMap(
-                        ingress ->
-                            desired
-                                .ingressNetwork()
-                                .flatMap(number -> missingAttachment(ingress, number))))
+        .or(() ->
+            IngressNetworks.runningIngress(input.stacks())
+                .filter(ingress -> !ingress.equals(name))
+                .flatMap(ingress ->
+                    desired.ingressNetwork().flatMap(number -> missingAttachment(ingress, number))))
         .map(Reason.Prerequisite::new);
   }
 
@@ -68,9 +64,8 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker, PlanningInpu
     boolean isUpdating =
         input.stacks().get(ingress) instanceof DesiredStack.Running run
             && run.gate()
-                .filter(
-                    gate ->
-                        gate.status() == HealthGate.Status.PENDING && gate.fallback().isPresent())
+                .filter(gate ->
+                    gate.status() == HealthGate.Status.PENDING && gate.fallback().isPresent())
                 .isPresent();
     return Optional.of("the update of stack " + ingress + " to finish").filter(_ -> isUpdating);
   }
@@ -111,11 +106,10 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker, PlanningInpu
 
   private static boolean hasAll(NodeStatus status, Stream<VolumeSpec> volumes) {
     SortedMap<HostPath, MountStatus> mounts = status.mounts().ifKnown().orElseGet(TreeMap::new);
-    return volumes.allMatch(
-        volume ->
-            Optional.ofNullable(mounts.get(volume.mount()))
-                .filter(mount -> isReady(mount, volume))
-                .isPresent());
+    return volumes.allMatch(volume ->
+        Optional.ofNullable(mounts.get(volume.mount()))
+            .filter(mount -> isReady(mount, volume))
+            .isPresent());
   }
 
   private static boolean isReady(MountStatus mount, VolumeSpec volume) {
@@ -148,17 +142,15 @@ record StackPrerequisites(SwarmView view, Optional<Reason> blocker, PlanningInpu
   private static Optional<String> missingOnOtherNodes(PlanningInput input) {
     return input.statuses().values().stream()
         .filter(status -> acceptsTasks(status, input))
-        .filter(
-            status ->
-                !RecoveryPlanner.glusterVolumes(input)
-                    .filter(input.spec().storage().sharedVolumes()::contains)
-                    .allMatch(volume -> isMounted(status, volume)))
+        .filter(status ->
+            !RecoveryPlanner.glusterVolumes(input)
+                .filter(input.spec().storage().sharedVolumes()::contains)
+                .allMatch(volume -> isMounted(status, volume)))
         .findFirst()
         .map(NodeStatus::node)
-        .map(
-            node ->
-                "the volumes to be mounted on %s; to deploy without that node, run: pcctl node drain %1$s"
-                    .formatted(node));
+        .map(node ->
+            "the volumes to be mounted on %s; to deploy without that node, run: pcctl node drain %1$s"
+                .formatted(node));
   }
 
   private static boolean isMounted(NodeStatus status, VolumeSpec volume) {

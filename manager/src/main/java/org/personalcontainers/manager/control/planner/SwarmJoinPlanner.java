@@ -70,10 +70,9 @@ final class SwarmJoinPlanner {
 
   private boolean isInNoSwarm(NodeName node) {
     return membership(node)
-        .filter(
-            reported ->
-                reported instanceof SwarmMembership.Inactive
-                    || reported instanceof SwarmMembership.Pending)
+        .filter(reported ->
+            reported instanceof SwarmMembership.Inactive
+                || reported instanceof SwarmMembership.Pending)
         .isPresent();
   }
 
@@ -171,10 +170,9 @@ final class SwarmJoinPlanner {
     return manager.isPresent()
         && input
             .known(node.name(), NodeStatus::cluster)
-            .filter(
-                reported ->
-                    reported.node(manager.get()).isEmpty()
-                        || seeEachOtherDown(clusterView, node, reported))
+            .filter(reported ->
+                reported.node(manager.get()).isEmpty()
+                    || seeEachOtherDown(clusterView, node, reported))
             .isPresent();
   }
 
@@ -219,10 +217,9 @@ final class SwarmJoinPlanner {
   private boolean isLeaderless(NodeName node) {
     return input.known(node, NodeStatus::cluster).isEmpty()
         && membership(node)
-            .filter(
-                reported ->
-                    reported instanceof SwarmMembership.Member(_, var role, _, _)
-                        && role == SwarmRole.MANAGER)
+            .filter(reported ->
+                reported instanceof SwarmMembership.Member(_, var role, _, _)
+                    && role == SwarmRole.MANAGER)
             .isPresent();
   }
 

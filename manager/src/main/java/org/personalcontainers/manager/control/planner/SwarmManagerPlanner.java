@@ -99,10 +99,9 @@ final class SwarmManagerPlanner {
         && worker(node)
             .flatMap(member -> input.status(node))
             .flatMap(status -> status.swarm().ifKnown())
-            .filter(
-                membership ->
-                    membership instanceof SwarmMembership.Member(_, var role, _, _)
-                        && role == SwarmRole.MANAGER)
+            .filter(membership ->
+                membership instanceof SwarmMembership.Member(_, var role, _, _)
+                    && role == SwarmRole.MANAGER)
             .isPresent();
   }
 
@@ -185,10 +184,9 @@ final class SwarmManagerPlanner {
     }
     return currentManagers.stream()
         .filter(this::shouldDemote)
-        .filter(
-            manager ->
-                NodeOutageSafetyCheck.checkDemotion(input, manager)
-                    instanceof NodeOutageSafetyCheck.Result.Safe)
+        .filter(manager ->
+            NodeOutageSafetyCheck.checkDemotion(input, manager)
+                instanceof NodeOutageSafetyCheck.Result.Safe)
         .min(
             Comparator.<SwarmNode, Boolean>comparing(manager -> !isRemovedOrSuperseded(manager))
                 .thenComparing(manager -> !manager.isDown()));
@@ -214,10 +212,8 @@ final class SwarmManagerPlanner {
   private boolean isRolledBack(SwarmNode manager) {
     return input
         .known(manager.hostname(), NodeStatus::swarm)
-        .filter(
-            membership ->
-                membership instanceof SwarmMembership.RolledBack(var id, _)
-                    && id.equals(manager.id()))
+        .filter(membership ->
+            membership instanceof SwarmMembership.RolledBack(var id, _) && id.equals(manager.id()))
         .isPresent();
   }
 
@@ -317,11 +313,10 @@ final class SwarmManagerPlanner {
         .filter(_ -> promotable.contains(node))
         .findFirst()
         .<Reason>map(SwarmManagerPlanner::blockedByUnlisted)
-        .orElseGet(
-            () ->
-                new Reason.Prerequisite(
-                    "a second node that can also become a manager, so that the number of managers"
-                        + " stays odd"));
+        .orElseGet(() ->
+            new Reason.Prerequisite(
+                "a second node that can also become a manager, so that the number of managers"
+                    + " stays odd"));
   }
 
   private static Reason blockedByUnlisted(NodeName unlistedManager) {

@@ -59,16 +59,14 @@ final class SwarmNodePlanner implements ResourcePlanner {
       PlanningInput input, SwarmView view, NodeName node, PlanBuilder builder) {
     input
         .known(node, NodeStatus::swarm)
-        .filter(
-            membership ->
-                membership instanceof SwarmMembership.Member member
-                    && view.cluster().node(member.id()).isPresent())
-        .ifPresent(
-            _ ->
-                builder.waitFor(
-                    PlanSubject.Kind.SWARM.unnamed(),
-                    node,
-                    "the swarm managers to receive the node's hostname"));
+        .filter(membership ->
+            membership instanceof SwarmMembership.Member member
+                && view.cluster().node(member.id()).isPresent())
+        .ifPresent(_ ->
+            builder.waitFor(
+                PlanSubject.Kind.SWARM.unnamed(),
+                node,
+                "the swarm managers to receive the node's hostname"));
   }
 
   private static void planHeartbeat(PlanningInput input, SwarmView view, PlanBuilder builder) {
@@ -106,12 +104,11 @@ final class SwarmNodePlanner implements ResourcePlanner {
     }
     new SwarmNodeLabels(input, node, member)
         .toUpdate()
-        .ifPresent(
-            labels ->
-                builder.add(
-                    PlanSubject.Kind.LABELS.named(node.name()),
-                    new SwarmStep.LabelNode(
-                        view.via(), member.id(), node.name(), member.labels(), labels)));
+        .ifPresent(labels ->
+            builder.add(
+                PlanSubject.Kind.LABELS.named(node.name()),
+                new SwarmStep.LabelNode(
+                    view.via(), member.id(), node.name(), member.labels(), labels)));
   }
 
   /**
@@ -279,13 +276,12 @@ final class SwarmNodePlanner implements ResourcePlanner {
       List<ServiceStatus> moving =
           stacks.stream()
               .flatMap(stack -> stack.services().values().stream())
-              .filter(
-                  service ->
-                      service.pinnedImage().isPresent()
-                          && service
-                              .placement()
-                              .filter(it -> it.nodes().contains(member.id()))
-                              .isPresent())
+              .filter(service ->
+                  service.pinnedImage().isPresent()
+                      && service
+                          .placement()
+                          .filter(it -> it.nodes().contains(member.id()))
+                          .isPresent())
               .toList();
       return input.spec().nodes().keySet().stream()
           .filter(node -> !input.drains(node))
@@ -301,10 +297,9 @@ final class SwarmNodePlanner implements ResourcePlanner {
           && input
               .status(node)
               .flatMap(NodeStatus::standby)
-              .filter(
-                  standby ->
-                      !standby.hasImage(service)
-                          && standby.image(service).flatMap(StandbyStatus.Image::error).isEmpty())
+              .filter(standby ->
+                  !standby.hasImage(service)
+                      && standby.image(service).flatMap(StandbyStatus.Image::error).isEmpty())
               .isPresent();
     }
 

@@ -122,19 +122,18 @@ public record ClusterState(
   /** A stack with partial data stays stopped, whichever change would start it. */
   public ClusterState withStacks(SortedMap<StackName, DesiredStack> next) {
     SortedMap<StackName, DesiredStack> guarded = new TreeMap<>(next);
-    guarded.replaceAll(
-        (name, stack) -> {
-          Optional<DesiredStack.PartialData> partial = partialData(name);
-          Optional<PendingImport> pending = pendingImport(name);
-          return switch (stack) {
-            case DesiredStack.Running run when isIncomplete(name) ->
-                new DesiredStack.Stopped(run.content(), run.settings(), partial, pending);
-            case DesiredStack.Stopped(var content, var settings, var own, var ownImport) ->
-                new DesiredStack.Stopped(
-                    content, settings, own.or(() -> partial), ownImport.or(() -> pending));
-            default -> stack;
-          };
-        });
+    guarded.replaceAll((name, stack) -> {
+      Optional<DesiredStack.PartialData> partial = partialData(name);
+      Optional<PendingImport> pending = pendingImport(name);
+      return switch (stack) {
+        case DesiredStack.Running run when isIncomplete(name) ->
+            new DesiredStack.Stopped(run.content(), run.settings(), partial, pending);
+        case DesiredStack.Stopped(var content, var settings, var own, var ownImport) ->
+            new DesiredStack.Stopped(
+                content, settings, own.or(() -> partial), ownImport.or(() -> pending));
+        default -> stack;
+      };
+    });
     return replaceStacks(guarded);
   }
 

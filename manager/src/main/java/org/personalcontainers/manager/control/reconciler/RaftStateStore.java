@@ -104,11 +104,10 @@ public final class RaftStateStore implements StateStore {
       Supplier<StoreResult> operation,
       Consumer<StoreResult.Committed> onCommitted,
       Consumer<CommitResult> onFailure) {
-    blockingExecutor.execute(
-        () -> {
-          StoreResult result = callSafely(operation);
-          loop.execute(() -> deliver(result, onCommitted, onFailure));
-        });
+    blockingExecutor.execute(() -> {
+      StoreResult result = callSafely(operation);
+      loop.execute(() -> deliver(result, onCommitted, onFailure));
+    });
   }
 
   /** Always returns a result; otherwise the reconciler would wait forever. */

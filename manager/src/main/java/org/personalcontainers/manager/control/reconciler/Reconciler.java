@@ -76,22 +76,20 @@ public final class Reconciler {
   /** Stops reconciling, because this manager is not the Raft leader. */
   public void becomeFollower(String reason) {
     term = NO_TERM;
-    leaderLoop.ifPresent(
-        loop -> {
-          loop.stop(reason);
-          onStopped(reason, false);
-        });
+    leaderLoop.ifPresent(loop -> {
+      loop.stop(reason);
+      onStopped(reason, false);
+    });
   }
 
   /**
    * Discards the state of the leader loop after an unexpected exception, and schedules a restart.
    */
   public void restartAfterFailure(String reason) {
-    leaderLoop.ifPresent(
-        loop -> {
-          loop.stop(reason);
-          scheduleRestart(reason, RestartDelay.SHORT);
-        });
+    leaderLoop.ifPresent(loop -> {
+      loop.stop(reason);
+      scheduleRestart(reason, RestartDelay.SHORT);
+    });
   }
 
   /** Schedules a pass soon, because something has changed. */

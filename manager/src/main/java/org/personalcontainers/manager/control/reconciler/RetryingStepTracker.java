@@ -119,12 +119,11 @@ public final class RetryingStepTracker {
   /** Returns the steps that have been delayed long enough to report, with the last reason. */
   public Map<NodeStep, StepResult.Retry> all() {
     Map<NodeStep, StepResult.Retry> all = new HashMap<>();
-    streaks.forEach(
-        (step, streak) -> {
-          if (now - streak.since() >= REPORT_AFTER_MILLIS && !suspended.contains(step)) {
-            all.put(step, streak.last());
-          }
-        });
+    streaks.forEach((step, streak) -> {
+      if (now - streak.since() >= REPORT_AFTER_MILLIS && !suspended.contains(step)) {
+        all.put(step, streak.last());
+      }
+    });
     return Map.copyOf(all);
   }
 }

@@ -38,13 +38,12 @@ final class VolumeMoveTracker {
   private static boolean awaitsVolume(PlanningInput input) {
     BlockPlacement placement = new BlockPlacement(input);
     return placement.claims().entrySet().stream()
-        .anyMatch(
-            claim ->
-                claim
-                    .getValue()
-                    .target()
-                    .filter(node -> !isMounted(placement, claim.getKey(), node))
-                    .isPresent());
+        .anyMatch(claim ->
+            claim
+                .getValue()
+                .target()
+                .filter(node -> !isMounted(placement, claim.getKey(), node))
+                .isPresent());
   }
 
   private static boolean isMounted(

@@ -192,11 +192,10 @@ public record ApiContext(
     Fence highestFence =
         state
             .supersededBy()
-            .orElseThrow(
-                () ->
-                    ApiException.conflict(
-                        "nothing to recover: this manager's data is up to date",
-                        "to check the cluster, run: pcctl cluster status"));
+            .orElseThrow(() ->
+                ApiException.conflict(
+                    "nothing to recover: this manager's data is up to date",
+                    "to check the cluster, run: pcctl cluster status"));
     if (!apiRequest.isDryRun()) {
       switch (cluster.recover()) {
         case StoreResult.Committed done ->

@@ -56,27 +56,24 @@ final class BlockVolumeEvents {
 
   synchronized void onPlanned(PlanningInput input) {
     BlockLedger ledger = input.ledger().blocks();
-    fenced.ifPresent(
-        before -> {
-          recordAdded(
-              before,
-              ledger.fenced(),
-              EventType.NODE_FENCED,
-              "fenced, so that its block volumes can move");
-          recordAdded(
-              ledger.fenced(), before, EventType.NODE_READMITTED, "readmitted to the storage");
-        });
+    fenced.ifPresent(before -> {
+      recordAdded(
+          before,
+          ledger.fenced(),
+          EventType.NODE_FENCED,
+          "fenced, so that its block volumes can move");
+      recordAdded(ledger.fenced(), before, EventType.NODE_READMITTED, "readmitted to the storage");
+    });
     fenced = Optional.of(ledger.fenced());
     BlockPlacement placement = new BlockPlacement(input);
     interrupted.keySet().retainAll(placement.claims().keySet());
     ledger
         .volumes()
-        .forEach(
-            (volume, record) -> {
-              if (record.created() && record.held() && placement.claims().containsKey(volume)) {
-                track(input, placement, volume, record.node());
-              }
-            });
+        .forEach((volume, record) -> {
+          if (record.created() && record.held() && placement.claims().containsKey(volume)) {
+            track(input, placement, volume, record.node());
+          }
+        });
   }
 
   private void recordAdded(
@@ -111,19 +108,18 @@ final class BlockVolumeEvents {
           volume, new Interruption(node, now.minus(silence), cause(input, placement, node)));
     } else if (state.equals(Optional.of(BlockStatus.State.MOUNTED))) {
       Optional.ofNullable(interrupted.remove(volume))
-          .ifPresent(
-              ended -> {
-                boolean moved = !ended.node().equals(node);
-                events.record(
-                    moved ? EventType.VOLUME_MOVED : EventType.VOLUME_REMOUNTED,
-                    EventSubject.Kind.VOLUME.named(volume),
-                    "%s %s in %ds, because %s"
-                        .formatted(
-                            moved ? "moved from " + ended.node() + " to" : "mounted again on",
-                            node,
-                            Duration.between(ended.since(), now).toSeconds(),
-                            ended.cause()));
-              });
+          .ifPresent(ended -> {
+            boolean moved = !ended.node().equals(node);
+            events.record(
+                moved ? EventType.VOLUME_MOVED : EventType.VOLUME_REMOUNTED,
+                EventSubject.Kind.VOLUME.named(volume),
+                "%s %s in %ds, because %s"
+                    .formatted(
+                        moved ? "moved from " + ended.node() + " to" : "mounted again on",
+                        node,
+                        Duration.between(ended.since(), now).toSeconds(),
+                        ended.cause()));
+          });
     }
   }
 

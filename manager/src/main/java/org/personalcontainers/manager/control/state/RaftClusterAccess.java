@@ -173,10 +173,9 @@ public final class RaftClusterAccess implements ClusterAccess {
         store
             .get(ClusterStateDocument.NAME)
             .filter(document -> ClusterStateDocument.read(document).supersededBy().isPresent())
-            .map(
-                document ->
-                    ClusterStateDocument.write(
-                        ClusterStateDocument.read(document).withNextEpoch(), document.revision()));
+            .map(document ->
+                ClusterStateDocument.write(
+                    ClusterStateDocument.read(document).withNextEpoch(), document.revision()));
     StoreResult outcome =
         next.map(write -> write(List.of(write))).orElseGet(() -> new NotLeader(Optional.empty()));
     changeQueue.submit(

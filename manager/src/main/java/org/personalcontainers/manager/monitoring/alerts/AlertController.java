@@ -342,11 +342,10 @@ public final class AlertController implements HealthListener, AutoCloseable {
     /** Returns the findings that are new to the channel, or have become more severe. */
     List<Finding> unsent(Channel channel, List<Finding> findings) {
       return findings.stream()
-          .filter(
-              finding ->
-                  sentTo(channel)
-                      .filter(alert -> isAbout(alert, finding))
-                      .noneMatch(alert -> alert.severity().compareTo(finding.severity()) >= 0))
+          .filter(finding ->
+              sentTo(channel)
+                  .filter(alert -> isAbout(alert, finding))
+                  .noneMatch(alert -> alert.severity().compareTo(finding.severity()) >= 0))
           .limit(MAX_ITEMS)
           .toList();
     }

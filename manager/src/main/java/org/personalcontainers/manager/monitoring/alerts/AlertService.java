@@ -57,11 +57,10 @@ public record AlertService(ApiContext context) {
         cluster
             .alerts()
             .filter(alerts -> !alerts.channels().isEmpty())
-            .orElseThrow(
-                () ->
-                    ApiException.conflict(
-                        "no alert channel is configured",
-                        "add one under alerts: with pcctl cluster edit, or on the overview of the web UI; see docs/guides/alerts.md"));
+            .orElseThrow(() ->
+                ApiException.conflict(
+                    "no alert channel is configured",
+                    "add one under alerts: with pcctl cluster edit, or on the overview of the web UI; see docs/guides/alerts.md"));
     if (request.isDryRun()) {
       return new AlertList.TestResult(
           spec.channels().stream().map(it -> destination(spec, it, Optional.empty())).toList());
@@ -70,10 +69,9 @@ public record AlertService(ApiContext context) {
         AlertNotification.test(cluster.cluster(), context.clock().instant());
     List<CompletableFuture<Destination>> deliveries =
         spec.channels().stream()
-            .map(
-                channel ->
-                    CompletableFuture.supplyAsync(
-                        () -> test(spec, channel, message), Thread::startVirtualThread))
+            .map(channel ->
+                CompletableFuture.supplyAsync(
+                    () -> test(spec, channel, message), Thread::startVirtualThread))
             .toList();
     context.recordEvent(
         request, EventType.ALERT_TESTED, EventSubject.CLUSTER, "tested the alert channels");

@@ -72,10 +72,9 @@ public record ClusterDoctor(ApiContext context) {
     try {
       List<CompletableFuture<DiagnosticReport>> nodes =
           state.spec().nodes().values().stream()
-              .map(
-                  node ->
-                      CompletableFuture.supplyAsync(
-                          () -> askAgent(state.spec(), node), Thread::startVirtualThread))
+              .map(node ->
+                  CompletableFuture.supplyAsync(
+                      () -> askAgent(state.spec(), node), Thread::startVirtualThread))
               .toList();
       List<CompletableFuture<DiagnosticResult>> ingress = probeIngress(state, threads);
       List<NodeName> responded =
@@ -219,9 +218,8 @@ public record ClusterDoctor(ApiContext context) {
     new SecretRepository(documents)
         .all().values().stream()
             .flatMap(stored -> stored.record().stream())
-            .forEach(
-                secret ->
-                    secrets.add(new String(Base64.getDecoder().decode(secret.value()), UTF_8)));
+            .forEach(secret ->
+                secrets.add(new String(Base64.getDecoder().decode(secret.value()), UTF_8)));
     RegistryLoginRecord.credentials(documents)
         .forEach(login -> secrets.addAll(List.of(login.password(), login.basicAuth())));
     state.spec().stacks().values().forEach(stack -> plain.addAll(stack.settings().values()));

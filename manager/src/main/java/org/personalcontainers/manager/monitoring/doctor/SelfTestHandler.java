@@ -83,18 +83,16 @@ public record SelfTestHandler(ApiContext context) implements OperationHandler<Se
 
   private void addBlockStore(RequestContext request) throws InterruptedException {
     if (!request.isDryRun()) {
-      context.changeReadingStore(
-          state ->
-              BlockStoreEditor.add(
-                      new StateChangeRequest.Proposal.Accepted(state),
-                      context.history(),
-                      context.clock().instant(),
-                      request.actor())
-                  .orElseThrow(
-                      () ->
-                          ApiException.conflict(
-                              "cannot add the block store to cluster.yml",
-                              "set block_volumes: true under storage: pcctl cluster edit")));
+      context.changeReadingStore(state ->
+          BlockStoreEditor.add(
+                  new StateChangeRequest.Proposal.Accepted(state),
+                  context.history(),
+                  context.clock().instant(),
+                  request.actor())
+              .orElseThrow(() ->
+                  ApiException.conflict(
+                      "cannot add the block store to cluster.yml",
+                      "set block_volumes: true under storage: pcctl cluster edit")));
     }
   }
 
@@ -102,9 +100,8 @@ public record SelfTestHandler(ApiContext context) implements OperationHandler<Se
   public DiagnosticReport report() {
     List<DiagnosticResult> results =
         context.state().ledger().operations().all().reversed().stream()
-            .flatMap(
-                it ->
-                    it.task() instanceof SelfTest task ? Stream.of(task.results()) : Stream.empty())
+            .flatMap(it ->
+                it.task() instanceof SelfTest task ? Stream.of(task.results()) : Stream.empty())
             .findFirst()
             .orElse(List.of());
     return new DiagnosticReport(
@@ -164,14 +161,13 @@ public record SelfTestHandler(ApiContext context) implements OperationHandler<Se
     return input
         .status(node.name())
         .flatMap(status -> status.job(operation.job(task.jobName())))
-        .flatMap(
-            job ->
-                switch (job) {
-                  case JobStatus.Running _ -> Optional.empty();
-                  case JobStatus.Failed(String message) ->
-                      Optional.of(check.failed(message + ".", REMEDY));
-                  case JobStatus.Succeeded(String value) -> Optional.of(evaluate(task, value));
-                });
+        .flatMap(job ->
+            switch (job) {
+              case JobStatus.Running _ -> Optional.empty();
+              case JobStatus.Failed(String message) ->
+                  Optional.of(check.failed(message + ".", REMEDY));
+              case JobStatus.Succeeded(String value) -> Optional.of(evaluate(task, value));
+            });
   }
 
   private static DiagnosticResult evaluate(SelfTest task, String value) {
@@ -201,14 +197,13 @@ public record SelfTestHandler(ApiContext context) implements OperationHandler<Se
           next.results().stream()
               .filter(it -> it.outcome() == DiagnosticResult.Outcome.FAILED)
               .count();
-      running.commit(
-          state ->
-              new StateChangeRequest.Proposal.Accepted(
-                  state.withFinished(
-                      running.operation().withTask(next),
-                      failed == 0 ? Operation.State.SUCCEEDED : Operation.State.FAILED,
-                      failed + " of " + next.checks().size() + " checks failed",
-                      context.clock().instant())));
+      running.commit(state ->
+          new StateChangeRequest.Proposal.Accepted(
+              state.withFinished(
+                  running.operation().withTask(next),
+                  failed == 0 ? Operation.State.SUCCEEDED : Operation.State.FAILED,
+                  failed + " of " + next.checks().size() + " checks failed",
+                  context.clock().instant())));
     } else if (next.current().type() == SelfTest.Type.CLEANUP) {
       running.enter(
           next,

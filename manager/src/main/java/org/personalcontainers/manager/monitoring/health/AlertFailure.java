@@ -27,10 +27,9 @@ public record AlertFailure(String error) {
         .filter(secret -> new SecretRepository(documents).find(secret).isEmpty())
         .findFirst()
         .map(AlertFailure::missing)
-        .or(
-            () ->
-                Optional.ofNullable(documents.get(name(channel)))
-                    .map(document -> CODEC.read(document.content().bytes()).error()));
+        .or(() ->
+            Optional.ofNullable(documents.get(name(channel)))
+                .map(document -> CODEC.read(document.content().bytes()).error()));
   }
 
   public static String missing(SecretName secret) {

@@ -15,15 +15,13 @@ final class AlertHealthCheck implements HealthCheck {
     }
     for (AlertsSpec.Channel channel : alerts.get().channels()) {
       AlertFailure.find(alerts.get(), channel, input.documents())
-          .ifPresent(
-              error ->
-                  findings.warning(
-                      FindingCode.ALERT_DELIVERY_FAILED,
-                      EventSubject.Kind.ALERT.named(channel.label()),
-                      "Deliveries to the %s channel have failed: %s."
-                          .formatted(channel.label(), error),
-                      "Check alerts.%s in cluster.yml and its secrets, then run: pcctl alert test"
-                          .formatted(channel.label())));
+          .ifPresent(error ->
+              findings.warning(
+                  FindingCode.ALERT_DELIVERY_FAILED,
+                  EventSubject.Kind.ALERT.named(channel.label()),
+                  "Deliveries to the %s channel have failed: %s.".formatted(channel.label(), error),
+                  "Check alerts.%s in cluster.yml and its secrets, then run: pcctl alert test"
+                      .formatted(channel.label())));
     }
   }
 }

@@ -65,13 +65,12 @@ final class BackupHealthCheck implements HealthCheck {
           .of(new BackupAction.Prune())
           .failure()
           .filter(it -> backup.prune() && !it.unreachable())
-          .ifPresent(
-              failure ->
-                  findings.warning(
-                      FindingCode.BACKUP_FAILED,
-                      EventSubject.CLUSTER,
-                      "Old backups could not be deleted: " + failure.message() + ".",
-                      "Fix the cause. The next scheduled backup tries again."));
+          .ifPresent(failure ->
+              findings.warning(
+                  FindingCode.BACKUP_FAILED,
+                  EventSubject.CLUSTER,
+                  "Old backups could not be deleted: " + failure.message() + ".",
+                  "Fix the cause. The next scheduled backup tries again."));
     }
     checkRestores(input, findings);
   }
@@ -82,40 +81,36 @@ final class BackupHealthCheck implements HealthCheck {
         .ledger()
         .operations()
         .partialSharedFiles()
-        .ifPresent(
-            failed ->
-                findings.warning(
-                    FindingCode.RESTORE_FAILED,
-                    EventSubject.CLUSTER,
-                    "Only a part of the shared files is restored, because operation %s did not finish."
-                        .formatted(failed.id()),
-                    "Restore them again. For the cause, run: pcctl operation show " + failed.id()));
+        .ifPresent(failed ->
+            findings.warning(
+                FindingCode.RESTORE_FAILED,
+                EventSubject.CLUSTER,
+                "Only a part of the shared files is restored, because operation %s did not finish."
+                    .formatted(failed.id()),
+                "Restore them again. For the cause, run: pcctl operation show " + failed.id()));
     input
         .cluster()
         .stacks()
-        .forEach(
-            (stack, desired) -> {
-              if (desired instanceof DesiredStack.Stopped stopped) {
-                stopped
-                    .partialData()
-                    .filter(
-                        it ->
-                            !input
-                                .cluster()
-                                .ledger()
-                                .operations()
-                                .isRunning(new OperationId(it.operation())))
-                    .ifPresent(
-                        partial ->
-                            findings.warning(
-                                FindingCode.RESTORE_FAILED,
-                                EventSubject.Kind.STACK.named(stack),
-                                "Stack %s is stopped and has only a part of its data, because operation %s did not finish."
-                                    .formatted(stack, partial.operation()),
-                                "Restore it again. For the cause, run: pcctl operation show "
-                                    + partial.operation()));
-              }
-            });
+        .forEach((stack, desired) -> {
+          if (desired instanceof DesiredStack.Stopped stopped) {
+            stopped
+                .partialData()
+                .filter(it ->
+                    !input
+                        .cluster()
+                        .ledger()
+                        .operations()
+                        .isRunning(new OperationId(it.operation())))
+                .ifPresent(partial ->
+                    findings.warning(
+                        FindingCode.RESTORE_FAILED,
+                        EventSubject.Kind.STACK.named(stack),
+                        "Stack %s is stopped and has only a part of its data, because operation %s did not finish."
+                            .formatted(stack, partial.operation()),
+                        "Restore it again. For the cause, run: pcctl operation show "
+                            + partial.operation()));
+          }
+        });
   }
 
   private static EventSubject subject(Optional<StackName> stack) {
@@ -148,15 +143,14 @@ final class BackupHealthCheck implements HealthCheck {
     last.success()
         .map(BackupStatus.Success::warnings)
         .filter(warnings -> !warnings.isEmpty())
-        .ifPresent(
-            warnings ->
-                findings.warning(
-                    FindingCode.BACKUP_INCONSISTENT,
-                    subject(stack),
-                    "The last backup of %s may have an unusable database: %s."
-                        .formatted(target, warnings.getFirst()),
-                    "Add the label that stops the stack during its backup, or that excludes the file. Then run: pcctl backup run"
-                        + argument));
+        .ifPresent(warnings ->
+            findings.warning(
+                FindingCode.BACKUP_INCONSISTENT,
+                subject(stack),
+                "The last backup of %s may have an unusable database: %s."
+                    .formatted(target, warnings.getFirst()),
+                "Add the label that stops the stack during its backup, or that excludes the file. Then run: pcctl backup run"
+                    + argument));
     // A time in the future says nothing about the age of a backup.
     Predicate<Instant> isOld = time -> time.isBefore(due) || Schedule.isInFuture(time, input.now());
     if (isOld.test(results.since())
@@ -170,25 +164,23 @@ final class BackupHealthCheck implements HealthCheck {
           isFirstRunning ? Severity.INFO : Severity.WARNING,
           subject(stack),
           last.success()
-              .map(
-                  it ->
-                      "The last backup of %s is from %s."
-                          .formatted(target, it.at().truncatedTo(ChronoUnit.MINUTES)))
+              .map(it ->
+                  "The last backup of %s is from %s."
+                      .formatted(target, it.at().truncatedTo(ChronoUnit.MINUTES)))
               .orElse("There is no backup of " + target + "."),
           "If pcctl operation ls shows no running backup, run: pcctl backup run" + argument);
     }
     results
         .of(new BackupAction.TestRestore(stack))
         .failure()
-        .ifPresent(
-            test ->
-                findings.warning(
-                    FindingCode.RESTORE_TEST_FAILED,
-                    subject(stack),
-                    "The last backup of %s could not be restored: %s."
-                        .formatted(target, test.message()),
-                    "Fix the cause, then run: pcctl backup run%s && pcctl backup test%1$s"
-                        .formatted(argument)));
+        .ifPresent(test ->
+            findings.warning(
+                FindingCode.RESTORE_TEST_FAILED,
+                subject(stack),
+                "The last backup of %s could not be restored: %s."
+                    .formatted(target, test.message()),
+                "Fix the cause, then run: pcctl backup run%s && pcctl backup test%1$s"
+                    .formatted(argument)));
   }
 
   private static Instant deployed(HealthInput input, Optional<StackName> stack) {

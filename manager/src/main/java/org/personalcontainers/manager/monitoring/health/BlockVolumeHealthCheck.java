@@ -34,49 +34,42 @@ final class BlockVolumeHealthCheck implements HealthCheck {
     BlockPlacement placement = new BlockPlacement(input.cluster());
     placement
         .claims()
-        .forEach(
-            (volume, claim) -> {
-              // No service uses the volume of a self-test, which reports its own failures.
-              if (input
-                  .cluster()
-                  .ledger()
-                  .operations()
-                  .running(OperationTask.SelfTest.class)
-                  .stream()
-                  .anyMatch(test -> test.name().equals(volume))) {
-                return;
-              }
-              Optional<NodeName> holder = ledger.holder(volume);
-              Optional<BlockStatus> status = holder.flatMap(placement::status);
-              Optional<BlockStatus.Device> device =
-                  status
-                      .flatMap(known -> known.device(volume))
-                      .filter(found -> found.state() == BlockStatus.State.MOUNTED);
-              if (device.isPresent()) {
-                checkSpace(input, volume, claim, device.get(), findings);
-              } else if (holder.isEmpty() || status.isPresent() || placement.isLost(holder.get())) {
-                addDetached(
-                    input,
-                    volume,
-                    claim,
-                    ledger.volume(volume).filter(BlockLedger.Volume::created).isPresent(),
-                    findings);
-              }
-            });
+        .forEach((volume, claim) -> {
+          // No service uses the volume of a self-test, which reports its own failures.
+          if (input.cluster().ledger().operations().running(OperationTask.SelfTest.class).stream()
+              .anyMatch(test -> test.name().equals(volume))) {
+            return;
+          }
+          Optional<NodeName> holder = ledger.holder(volume);
+          Optional<BlockStatus> status = holder.flatMap(placement::status);
+          Optional<BlockStatus.Device> device =
+              status
+                  .flatMap(known -> known.device(volume))
+                  .filter(found -> found.state() == BlockStatus.State.MOUNTED);
+          if (device.isPresent()) {
+            checkSpace(input, volume, claim, device.get(), findings);
+          } else if (holder.isEmpty() || status.isPresent() || placement.isLost(holder.get())) {
+            addDetached(
+                input,
+                volume,
+                claim,
+                ledger.volume(volume).filter(BlockLedger.Volume::created).isPresent(),
+                findings);
+          }
+        });
     checkCopies(input, ledger, findings);
     // Only advice: a volume that still does not work is reported as detached.
     input
         .problems()
         .ioErrors()
-        .forEach(
-            (volume, node) ->
-                findings.info(
-                    FindingCode.BLOCK_VOLUME_IO_ERROR,
-                    subject(volume),
-                    "Volume \"%s\" failed on %s within the last hour, so it is mounted again and its services restart."
-                        .formatted(volume, node),
-                    "Check the network and the brick disks. Run on %s: journalctl --dmesg --priority=err"
-                        .formatted(node)));
+        .forEach((volume, node) ->
+            findings.info(
+                FindingCode.BLOCK_VOLUME_IO_ERROR,
+                subject(volume),
+                "Volume \"%s\" failed on %s within the last hour, so it is mounted again and its services restart."
+                    .formatted(volume, node),
+                "Check the network and the brick disks. Run on %s: journalctl --dmesg --priority=err"
+                    .formatted(node)));
     for (NodeName node : ledger.fenced()) {
       if (input.cluster().status(node).isPresent()) {
         findings.warning(
@@ -95,17 +88,16 @@ final class BlockVolumeHealthCheck implements HealthCheck {
     VerificationRecord.DOCUMENT
         .read(input.documents())
         .differences()
-        .forEach(
-            (volume, difference) -> {
-              if (ledger.volume(volume).isPresent()) {
-                findings.warning(
-                    FindingCode.BLOCK_VOLUME_COPIES_DIFFER,
-                    subject(volume),
-                    "The copies of volume \"%s\" differ %s, so a failover could change its data."
-                        .formatted(volume, difference.description()),
-                    "To choose the copy to keep, run: pcctl volume resolve " + volume);
-              }
-            });
+        .forEach((volume, difference) -> {
+          if (ledger.volume(volume).isPresent()) {
+            findings.warning(
+                FindingCode.BLOCK_VOLUME_COPIES_DIFFER,
+                subject(volume),
+                "The copies of volume \"%s\" differ %s, so a failover could change its data."
+                    .formatted(volume, difference.description()),
+                "To choose the copy to keep, run: pcctl volume resolve " + volume);
+          }
+        });
   }
 
   private static void addDetached(
@@ -170,14 +162,13 @@ final class BlockVolumeHealthCheck implements HealthCheck {
     input
         .problems()
         .delayed()
-        .forEach(
-            (step, retry) ->
-                failing.putIfAbsent(
-                    step,
-                    new StepResult.Blocked(
-                        String.join(" ", retry.problem().lines().toList()),
-                        "the cluster keeps trying. For details, run on %s: journalctl -u personal-containers-agent"
-                            .formatted(step.node()))));
+        .forEach((step, retry) ->
+            failing.putIfAbsent(
+                step,
+                new StepResult.Blocked(
+                    String.join(" ", retry.problem().lines().toList()),
+                    "the cluster keeps trying. For details, run on %s: journalctl -u personal-containers-agent"
+                        .formatted(step.node()))));
     return failing.entrySet().stream()
         .filter(entry -> volumeOf(entry.getKey()).equals(Optional.of(volume)))
         .map(Map.Entry::getValue)

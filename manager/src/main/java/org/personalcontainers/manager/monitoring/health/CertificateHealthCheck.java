@@ -34,26 +34,24 @@ final class CertificateHealthCheck implements HealthCheck {
   public void check(HealthInput input, FindingCollector findings) {
     CertificateRepository repository = new CertificateRepository(input.documents());
     notRenewed(input.cluster(), repository)
-        .forEach(
-            (name, certificate) ->
-                addNotRenewed(
-                    name,
-                    certificate,
-                    "Renewal is off because ingress.email is not set in cluster.yml.",
-                    "Set ingress.email in the settings of the web UI, or with: pcctl cluster edit",
-                    input.now(),
-                    findings));
+        .forEach((name, certificate) ->
+            addNotRenewed(
+                name,
+                certificate,
+                "Renewal is off because ingress.email is not set in cluster.yml.",
+                "Set ingress.email in the settings of the web UI, or with: pcctl cluster edit",
+                input.now(),
+                findings));
     SortedMap<CertificateDomain, AcmeOrderRecord> orders = repository.orders();
     if (orders.isEmpty()) {
       return;
     }
     SortedMap<CertificateDomain, CertificateRecord> certificates = repository.certificates();
-    orders.forEach(
-        (name, order) -> {
-          if (order.hasFailed()) {
-            checkOrder(name, order, Optional.ofNullable(certificates.get(name)), input, findings);
-          }
-        });
+    orders.forEach((name, order) -> {
+      if (order.hasFailed()) {
+        checkOrder(name, order, Optional.ofNullable(certificates.get(name)), input, findings);
+      }
+    });
   }
 
   /** Returns the certificates that running stacks use although renewal is disabled. */
@@ -80,10 +78,9 @@ final class CertificateHealthCheck implements HealthCheck {
     String problem =
         order
             .lastFailure()
-            .map(
-                failure ->
-                    "The leader cannot get a certificate for %s: %s."
-                        .formatted(name, failure.problem()))
+            .map(failure ->
+                "The leader cannot get a certificate for %s: %s."
+                    .formatted(name, failure.problem()))
             .orElse("An order for %s failed, and the leader is trying again.".formatted(name));
     String argument = name.isWildcard() ? "'" + name + "'" : name.value();
     String remedy =

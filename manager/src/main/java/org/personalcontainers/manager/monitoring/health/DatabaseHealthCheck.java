@@ -101,17 +101,16 @@ final class DatabaseHealthCheck implements HealthCheck {
       findings.all().stream()
           .filter(cause -> !clients.isEmpty() && cause.concerns(outage.subject()))
           .findFirst()
-          .ifPresent(
-              cause ->
-                  findings.appendToMessage(
-                      cause.subject(),
-                      (clients.size() == 1
-                              ? "Service %s waits for the database."
-                              : "Services %s wait for the database.")
-                          .formatted(String.join(", ", clients)),
-                      clients.stream()
-                          .map(EventSubject.Kind.SERVICE::named)
-                          .toArray(EventSubject[]::new)));
+          .ifPresent(cause ->
+              findings.appendToMessage(
+                  cause.subject(),
+                  (clients.size() == 1
+                          ? "Service %s waits for the database."
+                          : "Services %s wait for the database.")
+                      .formatted(String.join(", ", clients)),
+                  clients.stream()
+                      .map(EventSubject.Kind.SERVICE::named)
+                      .toArray(EventSubject[]::new)));
     }
   }
 }

@@ -68,12 +68,9 @@ final class DeploymentHealthCheck implements HealthCheck {
       HealthInput input, StackName stack, DesiredStack.Running run) {
     return input.cluster().observedStack(stack).stream()
         .flatMap(status -> status.failedUpdates(run).entrySet().stream())
-        .map(
-            service ->
-                new Problem(
-                    Cause.UPDATE_FAILED,
-                    Optional.of(service.getKey()),
-                    describe(service.getValue())))
+        .map(service ->
+            new Problem(
+                Cause.UPDATE_FAILED, Optional.of(service.getKey()), describe(service.getValue())))
         .toList();
   }
 

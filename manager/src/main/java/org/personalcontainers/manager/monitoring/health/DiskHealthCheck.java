@@ -208,13 +208,12 @@ final class DiskHealthCheck implements HealthCheck {
       var volumes = input.cluster().spec().storage().volumes();
       disk.volumes().stream()
           .flatMap(name -> Optional.ofNullable(volumes.get(name)).stream())
-          .forEach(
-              volume ->
-                  steps.add(
-                      "Delete files from %s%s."
-                          .formatted(
-                              volume.mount(),
-                              isGluster(volume.name()) ? ", never from the brick" : "")));
+          .forEach(volume ->
+              steps.add(
+                  "Delete files from %s%s."
+                      .formatted(
+                          volume.mount(),
+                          isGluster(volume.name()) ? ", never from the brick" : "")));
       steps.add(
           "To see what uses the space, run on %s: du -xhd3 %s | sort -h | tail"
               .formatted(node, disk.mountPoint()));

@@ -22,14 +22,13 @@ final class DynamicDnsHealthCheck implements HealthCheck {
         .filter(it -> it.getValue() == DnsRecordState.NOT_OWNED)
         .map(it -> it.getKey().value())
         .reduce((list, next) -> list + ", " + next)
-        .ifPresent(
-            names ->
-                findings.info(
-                    FindingCode.DNS_RECORD_NOT_OWNED,
-                    EventSubject.CLUSTER,
-                    "The cluster did not create the DNS records of %s, so it does not update them."
-                        .formatted(names),
-                    "To hand them over, add this to ingress.dynamic_dns in cluster.yml: adopt: [%s]"
-                        .formatted(names)));
+        .ifPresent(names ->
+            findings.info(
+                FindingCode.DNS_RECORD_NOT_OWNED,
+                EventSubject.CLUSTER,
+                "The cluster did not create the DNS records of %s, so it does not update them."
+                    .formatted(names),
+                "To hand them over, add this to ingress.dynamic_dns in cluster.yml: adopt: [%s]"
+                    .formatted(names)));
   }
 }

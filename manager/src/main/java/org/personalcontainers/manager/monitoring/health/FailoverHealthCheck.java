@@ -27,12 +27,11 @@ final class FailoverHealthCheck implements HealthCheck {
           .obstacles().stream()
               .filter(it -> remedy(it).isPresent())
               .findFirst()
-              .ifPresent(
-                  obstacle -> {
-                    problems.add(
-                        "Stack %s would not fail over: %s.".formatted(stack, obstacle.message()));
-                    remedies.add(remedy(obstacle).orElseThrow());
-                  });
+              .ifPresent(obstacle -> {
+                problems.add(
+                    "Stack %s would not fail over: %s.".formatted(stack, obstacle.message()));
+                remedies.add(remedy(obstacle).orElseThrow());
+              });
     }
     if (!problems.isEmpty()) {
       findings.warning(

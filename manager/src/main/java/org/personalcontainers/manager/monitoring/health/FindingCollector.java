@@ -67,19 +67,18 @@ final class FindingCollector {
     findings.stream()
         .filter(finding -> finding.subject().equals(subject) && finding.severity() != Severity.INFO)
         .findFirst()
-        .ifPresent(
-            cause ->
-                findings.set(
-                    findings.indexOf(cause),
-                    new Finding(
-                        cause.code(),
-                        cause.severity(),
-                        subject,
-                        cause.since(),
-                        cause.message() + " " + sentence,
-                        cause.remedy(),
-                        Stream.concat(cause.affected().stream(), Stream.of(affected)).toList(),
-                        true)));
+        .ifPresent(cause ->
+            findings.set(
+                findings.indexOf(cause),
+                new Finding(
+                    cause.code(),
+                    cause.severity(),
+                    subject,
+                    cause.since(),
+                    cause.message() + " " + sentence,
+                    cause.remedy(),
+                    Stream.concat(cause.affected().stream(), Stream.of(affected)).toList(),
+                    true)));
   }
 
   /** Returns whether any subject has one of these codes. */
@@ -89,9 +88,8 @@ final class FindingCollector {
 
   boolean has(EventSubject subject, FindingCode... codes) {
     return findings.stream()
-        .anyMatch(
-            finding ->
-                finding.subject().equals(subject) && List.of(codes).contains(finding.code()));
+        .anyMatch(finding ->
+            finding.subject().equals(subject) && List.of(codes).contains(finding.code()));
   }
 
   /**
@@ -113,14 +111,13 @@ final class FindingCollector {
   /** Returns whether the service is down because of something that it needs, such as a database. */
   boolean explainsOutageOf(EventSubject service) {
     return findings.stream()
-        .anyMatch(
-            finding ->
-                (finding.code() == FindingCode.BLOCK_VOLUME_DETACHED
-                        || finding.code() == FindingCode.DATABASE_UNAVAILABLE
-                        || finding.code() == FindingCode.DEVICE_MISSING
-                        || finding.code() == FindingCode.SHARE_UNAVAILABLE
-                        || finding.code() == FindingCode.LAN_UNAVAILABLE)
-                    && finding.concerns(service));
+        .anyMatch(finding ->
+            (finding.code() == FindingCode.BLOCK_VOLUME_DETACHED
+                    || finding.code() == FindingCode.DATABASE_UNAVAILABLE
+                    || finding.code() == FindingCode.DEVICE_MISSING
+                    || finding.code() == FindingCode.SHARE_UNAVAILABLE
+                    || finding.code() == FindingCode.LAN_UNAVAILABLE)
+                && finding.concerns(service));
   }
 
   /** Records that a finding about another subject also explains an outage of this node. */

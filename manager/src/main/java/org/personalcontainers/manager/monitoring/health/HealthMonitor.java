@@ -282,10 +282,9 @@ public final class HealthMonitor implements AutoCloseable {
     boolean isRunning =
         new ManagerView(cluster, self)
                 .all().stream()
-                    .anyMatch(
-                        manager ->
-                            manager.node().equals(node)
-                                && manager.state() != ClusterStatus.ManagerState.UNREACHABLE)
+                    .anyMatch(manager ->
+                        manager.node().equals(node)
+                            && manager.state() != ClusterStatus.ManagerState.UNREACHABLE)
             || NodeHealthCheck.isReadyInSwarm(node, observed.input());
     return poller.responds(node) || (isRunning && !poller.hasStopped(node));
   }

@@ -30,13 +30,12 @@ final class HostConfigurationHealthCheck implements HealthCheck {
     var statuses = input.cluster().statuses();
     statuses.forEach(
         (node, status) -> status.machine().ifKnown().ifPresent(it -> machines.put(node, it)));
-    machines.forEach(
-        (node, machine) ->
-            machine
-                .missingModules()
-                .ifKnown()
-                .filter(modules -> !modules.isEmpty())
-                .ifPresent(modules -> addMissingModules(spec, node, modules, findings)));
+    machines.forEach((node, machine) ->
+        machine
+            .missingModules()
+            .ifKnown()
+            .filter(modules -> !modules.isEmpty())
+            .ifPresent(modules -> addMissingModules(spec, node, modules, findings)));
     advise(
         findings,
         FindingCode.MEMORY_LIMITS_IGNORED,

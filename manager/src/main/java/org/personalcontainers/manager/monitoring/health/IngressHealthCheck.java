@@ -54,14 +54,13 @@ final class IngressHealthCheck implements HealthCheck {
       listener.ifPresent(listeners::add);
       listener
           .flatMap(InternalIngressStatus::problem)
-          .ifPresent(
-              problem ->
-                  findings.warning(
-                      FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
-                      EventSubject.node(status.node()),
-                      "The internal entry point is unavailable on %s: cannot listen on %s: %s."
-                          .formatted(status.node(), config, problem),
-                      "Free the port, or change ingress.internal.port"));
+          .ifPresent(problem ->
+              findings.warning(
+                  FindingCode.INTERNAL_INGRESS_UNAVAILABLE,
+                  EventSubject.node(status.node()),
+                  "The internal entry point is unavailable on %s: cannot listen on %s: %s."
+                      .formatted(status.node(), config, problem),
+                  "Free the port, or change ingress.internal.port"));
     }
     if (!listeners.isEmpty()
         && listeners.stream().allMatch(InternalIngressStatus.idle(config)::equals)
@@ -82,9 +81,8 @@ final class IngressHealthCheck implements HealthCheck {
     boolean isKnown =
         cluster.spec().nodes().keySet().stream()
             .filter(cluster.spec().ingress()::isIngressNode)
-            .allMatch(
-                node ->
-                    placement.isLost(node) || cluster.known(node, NodeStatus::host).isPresent());
+            .allMatch(node ->
+                placement.isLost(node) || cluster.known(node, NodeStatus::host).isPresent());
     if (holders.size() > 1) {
       findings.warning(
           FindingCode.VIP_CONFLICT,

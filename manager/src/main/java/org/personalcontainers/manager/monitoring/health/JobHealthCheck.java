@@ -18,26 +18,22 @@ final class JobHealthCheck implements HealthCheck {
             .flatMap(stack -> JobController.document(stack).read(input.documents()).jobs().stream())
             .toList()) {
       job.runs().stream()
-          .filter(
-              run ->
-                  !run.isActive()
-                      || (run.node().isEmpty()
-                          && run.time().plus(START_TIMEOUT).isBefore(input.now())))
+          .filter(run ->
+              !run.isActive()
+                  || (run.node().isEmpty() && run.time().plus(START_TIMEOUT).isBefore(input.now())))
           .findFirst()
-          .filter(
-              run ->
-                  run.state() != JobList.State.SUCCEEDED
-                      && input.cluster().stacks().get(job.stack()) instanceof DesiredStack.Running)
-          .ifPresent(
-              run ->
-                  findings.warning(
-                      FindingCode.JOB_FAILED,
-                      EventSubject.Kind.SERVICE.named(job.stack() + "_" + job.service()),
-                      "The last run of job %s in stack %s has not succeeded: %s."
-                          .formatted(job.service(), job.stack(), run.message()),
-                      "Read the job's logs and fix the cause. To repeat the job now, run: pcctl stack run %s %s"
-                          .formatted(job.stack(), job.service()),
-                      EventSubject.Kind.STACK.named(job.stack())));
+          .filter(run ->
+              run.state() != JobList.State.SUCCEEDED
+                  && input.cluster().stacks().get(job.stack()) instanceof DesiredStack.Running)
+          .ifPresent(run ->
+              findings.warning(
+                  FindingCode.JOB_FAILED,
+                  EventSubject.Kind.SERVICE.named(job.stack() + "_" + job.service()),
+                  "The last run of job %s in stack %s has not succeeded: %s."
+                      .formatted(job.service(), job.stack(), run.message()),
+                  "Read the job's logs and fix the cause. To repeat the job now, run: pcctl stack run %s %s"
+                      .formatted(job.stack(), job.service()),
+                  EventSubject.Kind.STACK.named(job.stack())));
     }
   }
 }

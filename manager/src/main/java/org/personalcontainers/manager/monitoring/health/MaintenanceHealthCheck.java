@@ -16,30 +16,27 @@ final class MaintenanceHealthCheck implements HealthCheck {
     MaintenanceRecord found = MaintenanceRecord.DOCUMENT.read(input.documents());
     found
         .missed()
-        .ifPresent(
-            window ->
-                findings.warning(
-                    FindingCode.MAINTENANCE_WINDOW_MISSED,
-                    EventSubject.CLUSTER,
-                    "No updates were installed in the maintenance window of %s, because %s."
-                        .formatted(window.start(), window.reason()),
-                    "Fix the cause before the next window. To install the updates now, run: pcctl cluster upgrade --os"));
+        .ifPresent(window ->
+            findings.warning(
+                FindingCode.MAINTENANCE_WINDOW_MISSED,
+                EventSubject.CLUSTER,
+                "No updates were installed in the maintenance window of %s, because %s."
+                    .formatted(window.start(), window.reason()),
+                "Fix the cause before the next window. To install the updates now, run: pcctl cluster upgrade --os"));
     nodes(found, it -> it.packages() > 0)
-        .ifPresent(
-            nodes ->
-                findings.info(
-                    FindingCode.UPDATES_AVAILABLE,
-                    EventSubject.CLUSTER,
-                    "Package updates are available for " + nodes + ".",
-                    "To install them on one node at a time, run: pcctl cluster upgrade --os"));
+        .ifPresent(nodes ->
+            findings.info(
+                FindingCode.UPDATES_AVAILABLE,
+                EventSubject.CLUSTER,
+                "Package updates are available for " + nodes + ".",
+                "To install them on one node at a time, run: pcctl cluster upgrade --os"));
     nodes(found, PendingUpdates::rebootRequired)
-        .ifPresent(
-            nodes ->
-                findings.info(
-                    FindingCode.REBOOT_REQUIRED,
-                    EventSubject.CLUSTER,
-                    "Installed updates need a reboot of " + nodes + ".",
-                    "Run: pcctl node reboot NODE"));
+        .ifPresent(nodes ->
+            findings.info(
+                FindingCode.REBOOT_REQUIRED,
+                EventSubject.CLUSTER,
+                "Installed updates need a reboot of " + nodes + ".",
+                "Run: pcctl node reboot NODE"));
     for (String service : found.concentrated()) {
       findings.info(
           FindingCode.REPLICAS_ON_ONE_NODE,

@@ -53,14 +53,12 @@ final class ManagerHealthCheck implements HealthCheck {
     return input
         .manager(node)
         .map(ManagerHealth::raftLogDamaged)
-        .orElseGet(
-            () ->
-                input.cluster().status(node).isPresent()
-                    && input.open().stream()
-                        .anyMatch(
-                            open ->
-                                open.code() == FindingCode.RAFT_LOG_DAMAGED
-                                    && open.subject().equals(EventSubject.node(node))));
+        .orElseGet(() ->
+            input.cluster().status(node).isPresent()
+                && input.open().stream()
+                    .anyMatch(open ->
+                        open.code() == FindingCode.RAFT_LOG_DAMAGED
+                            && open.subject().equals(EventSubject.node(node))));
   }
 
   private static void reportDamagedLog(

@@ -28,12 +28,11 @@ final class MemoryHealthCheck implements HealthCheck {
     for (NodeName node : input.nodes().keySet()) {
       input
           .machine(node)
-          .ifPresent(
-              machine -> {
-                boolean open = input.isOpen(FindingCode.MEMORY_PRESSURE, EventSubject.node(node));
-                checkPressure(node, machine.memory(), open, findings);
-                machine.oomKills().ifPresent(kills -> addKills(node, kills, findings));
-              });
+          .ifPresent(machine -> {
+            boolean open = input.isOpen(FindingCode.MEMORY_PRESSURE, EventSubject.node(node));
+            checkPressure(node, machine.memory(), open, findings);
+            machine.oomKills().ifPresent(kills -> addKills(node, kills, findings));
+          });
     }
   }
 
@@ -61,15 +60,14 @@ final class MemoryHealthCheck implements HealthCheck {
     String victim =
         kills
             .last()
-            .map(
-                last ->
-                    " %s was \"%s\", because %s."
-                        .formatted(
-                            kills.count() == 1 ? "It" : "The last one",
-                            last.process(),
-                            atLimit
-                                ? "its container or unit reached its memory limit"
-                                : "the node had no memory left"))
+            .map(last ->
+                " %s was \"%s\", because %s."
+                    .formatted(
+                        kills.count() == 1 ? "It" : "The last one",
+                        last.process(),
+                        atLimit
+                            ? "its container or unit reached its memory limit"
+                            : "the node had no memory left"))
             .orElse("");
     findings.warning(
         FindingCode.OOM_KILL,

@@ -50,20 +50,18 @@ final class NetworkHealthCheck implements HealthCheck {
     SortedMap<NodeName, NetworkHealth> reports = new TreeMap<>();
     input
         .nodes()
-        .forEach(
-            (node, report) ->
-                report
-                    .health()
-                    .network()
-                    .ifKnown()
-                    .filter(_ -> report.received().plus(MAX_REPORT_AGE).isAfter(input.now()))
-                    .ifPresent(network -> reports.put(node, network)));
+        .forEach((node, report) ->
+            report
+                .health()
+                .network()
+                .ifKnown()
+                .filter(_ -> report.received().plus(MAX_REPORT_AGE).isAfter(input.now()))
+                .ifPresent(network -> reports.put(node, network)));
     List<Link> links = new ArrayList<>();
-    reports.forEach(
-        (node, network) ->
-            network.peers().stream()
-                .filter(peer -> input.cluster().spec().nodes().containsKey(peer.node()))
-                .forEach(peer -> links.add(new Link(node, peer))));
+    reports.forEach((node, network) ->
+        network.peers().stream()
+            .filter(peer -> input.cluster().spec().nodes().containsKey(peer.node()))
+            .forEach(peer -> links.add(new Link(node, peer))));
     // The cluster blocks lost nodes on purpose.
     links.removeIf(link -> input.cluster().ledger().lostNodes().stream().anyMatch(link::involves));
     checkPartitions(links, reports.keySet(), findings);
@@ -93,9 +91,8 @@ final class NetworkHealthCheck implements HealthCheck {
         .filter(link -> link.peer().reachability() != Reachability.UNREACHABLE)
         .forEach(link -> running.add(link.to()));
     List<Link> broken = new ArrayList<>(links);
-    broken.removeIf(
-        link ->
-            link.peer().reachability() == Reachability.REACHABLE || !running.contains(link.to()));
+    broken.removeIf(link ->
+        link.peer().reachability() == Reachability.REACHABLE || !running.contains(link.to()));
     while (!broken.isEmpty()) {
       // The choice must not depend on which nodes report, so that it survives a leader change.
       NodeName node =
@@ -121,10 +118,9 @@ final class NetworkHealthCheck implements HealthCheck {
     return broken.stream()
         .filter(link -> link.peer().reachability() == Reachability.INBOUND_ONLY)
         .findFirst()
-        .map(
-            link ->
-                " Packets from %s to %s are lost; the other direction works."
-                    .formatted(link.from(), link.to()))
+        .map(link ->
+            " Packets from %s to %s are lost; the other direction works."
+                .formatted(link.from(), link.to()))
         .orElse("");
   }
 
@@ -162,10 +158,9 @@ final class NetworkHealthCheck implements HealthCheck {
     return input
         .cluster()
         .known(link.to(), NodeStatus::host)
-        .filter(
-            host ->
-                !host.hosts().containsValue(address)
-                    || host.firewall().filter(allowed -> !allowed.contains(address)).isPresent())
+        .filter(host ->
+            !host.hosts().containsValue(address)
+                || host.firewall().filter(allowed -> !allowed.contains(address)).isPresent())
         .isPresent();
   }
 
@@ -176,18 +171,17 @@ final class NetworkHealthCheck implements HealthCheck {
       SortedMap<ClusterPort, List<Link>> blocked, FindingCollector findings) {
     SortedMap<NodeName, List<Blockage>> byNode = new TreeMap<>();
     List<Blockage> widespread = new ArrayList<>();
-    blocked.forEach(
-        (port, links) -> {
-          SortedSet<NodeName> suspects = suspects(links);
-          if (suspects.size() > 2) {
-            widespread.add(new Blockage(port, port + " is blocked on " + list(suspects) + "."));
-            suspects.forEach(findings::markOutageExplained);
-          } else {
-            for (NodeName node : suspects) {
-              byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(describe(port, node, links));
-            }
-          }
-        });
+    blocked.forEach((port, links) -> {
+      SortedSet<NodeName> suspects = suspects(links);
+      if (suspects.size() > 2) {
+        widespread.add(new Blockage(port, port + " is blocked on " + list(suspects) + "."));
+        suspects.forEach(findings::markOutageExplained);
+      } else {
+        for (NodeName node : suspects) {
+          byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(describe(port, node, links));
+        }
+      }
+    });
     if (!widespread.isEmpty()) {
       report(EventSubject.CLUSTER, "each node", widespread, findings);
     }

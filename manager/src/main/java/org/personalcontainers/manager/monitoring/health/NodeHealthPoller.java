@@ -113,13 +113,12 @@ final class NodeHealthPoller {
   synchronized SortedMap<NodeName, HealthInput.NodeReport> reports(PlanningInput cluster) {
     Instant oldest = clock.instant().minus(MAX_AGE);
     SortedMap<NodeName, HealthInput.NodeReport> reports = new TreeMap<>();
-    nodes.forEach(
-        (name, node) ->
-            node.report
-                .filter(report -> report.received().isAfter(oldest))
-                .filter(_ -> cluster.spec().nodes().containsKey(name))
-                .filter(_ -> !node.failed || cluster.status(name).isPresent())
-                .ifPresent(report -> reports.put(name, report)));
+    nodes.forEach((name, node) ->
+        node.report
+            .filter(report -> report.received().isAfter(oldest))
+            .filter(_ -> cluster.spec().nodes().containsKey(name))
+            .filter(_ -> !node.failed || cluster.status(name).isPresent())
+            .ifPresent(report -> reports.put(name, report)));
     return reports;
   }
 
@@ -151,14 +150,13 @@ final class NodeHealthPoller {
   synchronized void retain(Map<NodeName, NodeSpec> specs) {
     nodes
         .entrySet()
-        .removeIf(
-            node -> {
-              NodeSpec spec = specs.get(node.getKey());
-              boolean gone = spec == null || !spec.address().equals(node.getValue().address);
-              if (gone) {
-                node.getValue().source.close();
-              }
-              return gone;
-            });
+        .removeIf(node -> {
+          NodeSpec spec = specs.get(node.getKey());
+          boolean gone = spec == null || !spec.address().equals(node.getValue().address);
+          if (gone) {
+            node.getValue().source.close();
+          }
+          return gone;
+        });
   }
 }

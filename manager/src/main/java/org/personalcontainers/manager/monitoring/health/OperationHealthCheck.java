@@ -37,10 +37,9 @@ final class OperationHealthCheck implements HealthCheck {
     boolean required =
         failed.task() instanceof OperationTask.MaintainNodes
             || input.plan().waiting().stream()
-                .anyMatch(
-                    item ->
-                        item.reason() instanceof Reason.NeedsOperator needs
-                            && needs.retry().equals(Optional.of(failed.id())));
+                .anyMatch(item ->
+                    item.reason() instanceof Reason.NeedsOperator needs
+                        && needs.retry().equals(Optional.of(failed.id())));
     if (required
         || failed.finishedAt().filter(input.now().minus(INFO_DURATION)::isBefore).isPresent()) {
       findings.add(

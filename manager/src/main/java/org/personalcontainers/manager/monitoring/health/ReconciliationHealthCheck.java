@@ -62,27 +62,22 @@ final class ReconciliationHealthCheck implements HealthCheck {
     Stream.concat(blocked.stream(), unknownFacts(input, blocked))
         .filter(wait -> !isProgress(wait, input.status()))
         // The outage of another node does not explain a step that needs only its own.
-        .filter(
-            wait ->
-                local.contains(wait)
-                    ? !isNodeExplained(wait, findings)
-                    : !isExplained(wait, findings))
-        .forEach(
-            wait ->
-                groups
-                    .computeIfAbsent(
-                        new FindingKey(code(wait.kind()), subject(wait)), _ -> new ArrayList<>())
-                    .add(wait));
+        .filter(wait ->
+            local.contains(wait) ? !isNodeExplained(wait, findings) : !isExplained(wait, findings))
+        .forEach(wait ->
+            groups
+                .computeIfAbsent(
+                    new FindingKey(code(wait.kind()), subject(wait)), _ -> new ArrayList<>())
+                .add(wait));
     groups.forEach((key, waits) -> add(key, waits, findings));
     addMissingReports(input, findings);
 
     input
         .nodes()
-        .forEach(
-            (node, report) -> {
-              addUnknownPart(node, "disks and memory", report.health().machine(), findings);
-              addUnknownPart(node, "bricks", report.health().storage(), findings);
-            });
+        .forEach((node, report) -> {
+          addUnknownPart(node, "disks and memory", report.health().machine(), findings);
+          addUnknownPart(node, "bricks", report.health().storage(), findings);
+        });
   }
 
   /** Returns what the plan waits for, and the steps that make no progress. */
@@ -91,14 +86,13 @@ final class ReconciliationHealthCheck implements HealthCheck {
     input
         .problems()
         .stuck()
-        .forEach(
-            (step, result) ->
-                steps.add(
-                    failing(
-                        step,
-                        PlanResponse.Kind.MANUAL_ACTION,
-                        result.problem(),
-                        Optional.of(result.remedy()))));
+        .forEach((step, result) ->
+            steps.add(
+                failing(
+                    step,
+                    PlanResponse.Kind.MANUAL_ACTION,
+                    result.problem(),
+                    Optional.of(result.remedy()))));
     input.problems().delayed().forEach((step, result) -> steps.add(retrying(step, result)));
     return Stream.concat(
             input.plan().waiting().stream()
@@ -161,16 +155,15 @@ final class ReconciliationHealthCheck implements HealthCheck {
             .collect(Collectors.toSet());
     return input.cluster().statuses().values().stream()
         .filter(status -> !awaited.contains(status.node()))
-        .flatMap(
-            status ->
-                Stream.of(
-                        unknown(status, "host", status.host()),
-                        unknown(status, "networks", status.networks()),
-                        unknown(status, "gluster pool", status.pool()),
-                        unknown(status, "volume bricks", status.bricks()),
-                        unknown(status, "volume mounts", status.mounts()))
-                    .flatMap(Optional::stream)
-                    .limit(1));
+        .flatMap(status ->
+            Stream.of(
+                    unknown(status, "host", status.host()),
+                    unknown(status, "networks", status.networks()),
+                    unknown(status, "gluster pool", status.pool()),
+                    unknown(status, "volume bricks", status.bricks()),
+                    unknown(status, "volume mounts", status.mounts()))
+                .flatMap(Optional::stream)
+                .limit(1));
   }
 
   private static Optional<PlanResponse.Wait> unknown(NodeStatus status, String name, Fact<?> fact) {

@@ -103,12 +103,11 @@ final class RequestPathProber {
     targets.forEach(
         target -> probes.computeIfAbsent(target, _ -> new Probe(isStarting(target, input))));
     List<NodeSpec> serving = new ArrayList<>();
-    probes.forEach(
-        (target, probe) -> {
-          if (target instanceof Ingress ingress && probe.failure.isEmpty()) {
-            serving.add(ingress.node());
-          }
-        });
+    probes.forEach((target, probe) -> {
+      if (target instanceof Ingress ingress && probe.failure.isEmpty()) {
+        serving.add(ingress.node());
+      }
+    });
     probes.entrySet().stream()
         .filter(entry -> !entry.getValue().due.isAfter(input.now()))
         .filter(entry -> entry.getKey() instanceof Ingress || !serving.isEmpty())
@@ -137,11 +136,10 @@ final class RequestPathProber {
       // A request from the node itself would not pass its firewall.
       Optional<NodeSpec> from =
           input.cluster().spec().nodes().values().stream()
-              .filter(
-                  other ->
-                      node.name().equals(input.self())
-                          && !other.equals(node)
-                          && input.isReady(other.name()))
+              .filter(other ->
+                  node.name().equals(input.self())
+                      && !other.equals(node)
+                      && input.isReady(other.name()))
               .findFirst();
       return OptionalInt.of(client.isUp(node, from) ? OK : HttpProbe.NO_RESPONSE);
     } catch (IOException | RuntimeException e) {
@@ -186,22 +184,20 @@ final class RequestPathProber {
     PlanningInput cluster = input.cluster();
     List<NodeSpec> ingressNodes =
         cluster.spec().nodes().values().stream()
-            .filter(
-                node ->
-                    cluster.spec().ingress().isIngressNode(node.name())
-                        && node.availability() == Availability.ACTIVE)
+            .filter(node ->
+                cluster.spec().ingress().isIngressNode(node.name())
+                    && node.availability() == Availability.ACTIVE)
             .filter(
                 node -> cluster.member(node.name()).filter(member -> !member.isDown()).isPresent())
             .toList();
     List<Source> sources = new ArrayList<>();
     cluster
         .stacks()
-        .forEach(
-            (stack, desired) -> {
-              if (desired instanceof DesiredStack.Running run && run.hasPassed()) {
-                sources.add(new Source(stack, run.content(), ingressNodes));
-              }
-            });
+        .forEach((stack, desired) -> {
+          if (desired instanceof DesiredStack.Running run && run.hasPassed()) {
+            sources.add(new Source(stack, run.content(), ingressNodes));
+          }
+        });
     parsed.keySet().retainAll(sources);
     return sources.stream()
         .flatMap(source -> parsed.computeIfAbsent(source, _ -> parse(source, input)).stream())
@@ -213,10 +209,9 @@ final class RequestPathProber {
     return new StackRepository(input.documents())
         .rendered(source.stack(), source.content())
         .flatMap(stack -> RenderedServices.parse(stack.compose()))
-        .map(
-            services ->
-                ProbeTarget.of(
-                    source.stack(), source.content(), services.file(), source.ingressNodes()))
+        .map(services ->
+            ProbeTarget.of(
+                source.stack(), source.content(), services.file(), source.ingressNodes()))
         .orElse(List.of());
   }
 
@@ -225,13 +220,11 @@ final class RequestPathProber {
     return cluster
         .observedStack(target.stack())
         .map(stack -> stack.services().get(target.service()))
-        .filter(
-            service ->
-                service.rollout() != ServiceStatus.Rollout.UPDATING
-                    && service.rollout() != ServiceStatus.Rollout.ROLLING_BACK)
-        .filter(
-            service ->
-                target instanceof Ingress || service.running() >= Math.max(1, service.desired()))
+        .filter(service ->
+            service.rollout() != ServiceStatus.Rollout.UPDATING
+                && service.rollout() != ServiceStatus.Rollout.ROLLING_BACK)
+        .filter(service ->
+            target instanceof Ingress || service.running() >= Math.max(1, service.desired()))
         .isPresent();
   }
 }

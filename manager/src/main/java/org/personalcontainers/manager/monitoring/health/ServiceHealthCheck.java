@@ -42,15 +42,14 @@ final class ServiceHealthCheck implements HealthCheck {
   private static void keepOpenFindings(HealthInput input, FindingCollector findings) {
     input.open().stream()
         .filter(open -> open.subject().kind() == EventSubject.Kind.SERVICE)
-        .forEach(
-            open ->
-                findings.add(
-                    open.code(),
-                    open.severity(),
-                    open.subject(),
-                    open.message(),
-                    open.remedy(),
-                    open.affected().toArray(EventSubject[]::new)));
+        .forEach(open ->
+            findings.add(
+                open.code(),
+                open.severity(),
+                open.subject(),
+                open.message(),
+                open.remedy(),
+                open.affected().toArray(EventSubject[]::new)));
   }
 
   private static void check(
@@ -61,11 +60,10 @@ final class ServiceHealthCheck implements HealthCheck {
             && desired.filter(found -> !(found instanceof DesiredStack.Running)).isPresent();
     boolean hasFailedDeployment =
         findings.all().stream()
-            .anyMatch(
-                finding ->
-                    finding.code() == FindingCode.DEPLOYMENT_FAILED
-                        && finding.severity() != Severity.INFO
-                        && finding.subject().equals(EventSubject.Kind.STACK.named(stack)));
+            .anyMatch(finding ->
+                finding.code() == FindingCode.DEPLOYMENT_FAILED
+                    && finding.severity() != Severity.INFO
+                    && finding.subject().equals(EventSubject.Kind.STACK.named(stack)));
     if (isStopping || hasFailedDeployment) {
       return;
     }
@@ -243,13 +241,10 @@ final class ServiceHealthCheck implements HealthCheck {
     private void add(FindingCode code, String problem, String remedy) {
       String details =
           pinnedNode()
-              .map(
-                  node ->
-                      " It can run only on %s, which is %s%s."
-                          .formatted(
-                              node,
-                              isInactive(node) ? "drained or paused" : "down",
-                              localData(node)))
+              .map(node ->
+                  " It can run only on %s, which is %s%s."
+                      .formatted(
+                          node, isInactive(node) ? "drained or paused" : "down", localData(node)))
               .or(() -> service.error().map(error -> " Last error: " + error.message() + "."))
               .orElse("");
       findings.warning(

@@ -31,12 +31,11 @@ final class ShareHealthCheck implements HealthCheck {
     SortedMap<String, List<NodeName>> problems = new TreeMap<>();
     cluster
         .shareStatuses(name)
-        .forEach(
-            (node, status) -> {
-              if (!status.isMounted()) {
-                problems.computeIfAbsent(status.describe(), _ -> new ArrayList<>()).add(node);
-              }
-            });
+        .forEach((node, status) -> {
+          if (!status.isMounted()) {
+            problems.computeIfAbsent(status.describe(), _ -> new ArrayList<>()).add(node);
+          }
+        });
     if (problems.isEmpty()) {
       return;
     }

@@ -14,37 +14,35 @@ final class SourceHealthCheck implements HealthCheck {
       source
           .status()
           .problem()
-          .ifPresent(
-              problem ->
-                  findings.warning(
-                      FindingCode.SOURCE_POLL_FAILED,
-                      EventSubject.Kind.SOURCE.named(source.name()),
-                      "Source %s deploys nothing%s: %s."
-                          .formatted(
-                              source.name(),
-                              source
-                                  .status()
-                                  .commit()
-                                  .map(it -> " after commit " + SourceList.shortCommit(it))
-                                  .orElse(""),
-                              problem.message()),
-                      remedy(problem)));
+          .ifPresent(problem ->
+              findings.warning(
+                  FindingCode.SOURCE_POLL_FAILED,
+                  EventSubject.Kind.SOURCE.named(source.name()),
+                  "Source %s deploys nothing%s: %s."
+                      .formatted(
+                          source.name(),
+                          source
+                              .status()
+                              .commit()
+                              .map(it -> " after commit " + SourceList.shortCommit(it))
+                              .orElse(""),
+                          problem.message()),
+                  remedy(problem)));
       for (var stack : source.status().stacks().entrySet()) {
         stack
             .getValue()
             .problem()
-            .ifPresent(
-                problem ->
-                    findings.warning(
-                        FindingCode.SOURCE_NOT_DEPLOYED,
-                        EventSubject.Kind.SOURCE.named(source.name() + "/" + stack.getKey()),
-                        "Stack %s of source %s, commit %s: %s."
-                            .formatted(
-                                stack.getKey(),
-                                source.name(),
-                                SourceList.shortCommit(stack.getValue().commit()),
-                                problem.message()),
-                        remedy(problem)));
+            .ifPresent(problem ->
+                findings.warning(
+                    FindingCode.SOURCE_NOT_DEPLOYED,
+                    EventSubject.Kind.SOURCE.named(source.name() + "/" + stack.getKey()),
+                    "Stack %s of source %s, commit %s: %s."
+                        .formatted(
+                            stack.getKey(),
+                            source.name(),
+                            SourceList.shortCommit(stack.getValue().commit()),
+                            problem.message()),
+                    remedy(problem)));
       }
     }
   }

@@ -44,14 +44,13 @@ final class SwarmHealthCheck implements HealthCheck {
       EventSubject subject = EventSubject.node(node);
       if (!networkFails && !findings.explainsOutageOf(node)) {
         problem(cluster, node)
-            .ifPresent(
-                message ->
-                    findings.warning(
-                        FindingCode.NODE_NOT_READY,
-                        subject,
-                        message,
-                        "Read Docker's log on %s: journalctl -u docker. If it shows no cause, run: systemctl restart docker"
-                            .formatted(node)));
+            .ifPresent(message ->
+                findings.warning(
+                    FindingCode.NODE_NOT_READY,
+                    subject,
+                    message,
+                    "Read Docker's log on %s: journalctl -u docker. If it shows no cause, run: systemctl restart docker"
+                        .formatted(node)));
       }
     }
   }
@@ -63,9 +62,8 @@ final class SwarmHealthCheck implements HealthCheck {
     return cluster
         .member(node)
         .filter(SwarmNode::isDown)
-        .map(
-            _ ->
-                "Node %s responds, but the swarm reports it as Down and runs no tasks on it."
-                    .formatted(node));
+        .map(_ ->
+            "Node %s responds, but the swarm reports it as Down and runs no tasks on it."
+                .formatted(node));
   }
 }

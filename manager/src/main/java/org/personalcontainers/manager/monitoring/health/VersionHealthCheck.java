@@ -20,29 +20,26 @@ final class VersionHealthCheck implements HealthCheck {
     SortedMap<String, List<String>> daemons = new TreeMap<>();
     input
         .nodes()
-        .forEach(
-            (node, report) -> {
-              daemons
-                  .computeIfAbsent(report.health().version(), _ -> new ArrayList<>())
-                  .add(node + " agent");
-              report
-                  .health()
-                  .manager()
-                  .ifPresent(
-                      manager ->
-                          daemons
-                              .computeIfAbsent(manager.version(), _ -> new ArrayList<>())
-                              .add(node + " manager"));
-            });
+        .forEach((node, report) -> {
+          daemons
+              .computeIfAbsent(report.health().version(), _ -> new ArrayList<>())
+              .add(node + " agent");
+          report
+              .health()
+              .manager()
+              .ifPresent(manager ->
+                  daemons
+                      .computeIfAbsent(manager.version(), _ -> new ArrayList<>())
+                      .add(node + " manager"));
+        });
     if (daemons.size() < 2) {
       return;
     }
     boolean overdue =
         input.open().stream()
-            .anyMatch(
-                open ->
-                    open.code() == FindingCode.MIXED_VERSIONS
-                        && input.now().isAfter(open.since().plus(MAX_UPGRADE_TIME)));
+            .anyMatch(open ->
+                open.code() == FindingCode.MIXED_VERSIONS
+                    && input.now().isAfter(open.since().plus(MAX_UPGRADE_TIME)));
     String versions =
         daemons.entrySet().stream()
             .map(version -> version.getKey() + " (" + String.join(", ", version.getValue()) + ")")

@@ -66,13 +66,12 @@ final class VolumeAdviceHealthCheck implements HealthCheck {
             .cluster()
             .volume(volume.name())
             .filter(GlusterVolume::allBricksOnline)
-            .filter(
-                found ->
-                    found
-                        .pendingHeals()
-                        .ifKnown()
-                        .map(count -> count > 0 && volume.brickHealth().findAny().isEmpty())
-                        .orElse(true))
+            .filter(found ->
+                found
+                    .pendingHeals()
+                    .ifKnown()
+                    .map(count -> count > 0 && volume.brickHealth().findAny().isEmpty())
+                    .orElse(true))
             .isPresent();
     if (mayBePending
         && volume.bricks().stream().noneMatch(brick -> findings.explainsOutageOf(brick.node()))

@@ -93,10 +93,9 @@ final class VolumeDataHealthCheck implements HealthCheck {
   static boolean isReportedEmptied(List<Finding> findings, BrickLocation brick) {
 
     return findings.stream()
-        .anyMatch(
-            open ->
-                open.code() == FindingCode.BRICK_EMPTIED
-                    && open.concerns(EventSubject.brick(brick.node(), brick.path())));
+        .anyMatch(open ->
+            open.code() == FindingCode.BRICK_EMPTIED
+                && open.concerns(EventSubject.brick(brick.node(), brick.path())));
   }
 
   private static boolean canCompare(VolumeState volume) {

@@ -69,11 +69,9 @@ final class VolumeHealthCheck implements HealthCheck {
     for (NodeStatus status : volume.input().cluster().statuses().values()) {
       if (!findings.explainsOutageOf(status.node())) {
         describeMount(volume, status)
-            .map(
-                problem ->
-                    "Volume \"%s\" is unavailable on %s: %s.%s"
-                        .formatted(
-                            volume.name(), status.node(), problem, retryReason(volume, status)))
+            .map(problem ->
+                "Volume \"%s\" is unavailable on %s: %s.%s"
+                    .formatted(volume.name(), status.node(), problem, retryReason(volume, status)))
             .ifPresent(sentences::add);
       }
     }
@@ -91,11 +89,10 @@ final class VolumeHealthCheck implements HealthCheck {
   /** Returns why the agent's attempts to mount the volume fail, or an empty string. */
   private static String retryReason(VolumeState volume, NodeStatus status) {
     return volume.input().problems().delayed().entrySet().stream()
-        .filter(
-            entry ->
-                entry.getKey() instanceof StorageStep.MountVolume mount
-                    && mount.node().equals(status.node())
-                    && mount.volume().equals(volume.name()))
+        .filter(entry ->
+            entry.getKey() instanceof StorageStep.MountVolume mount
+                && mount.node().equals(status.node())
+                && mount.volume().equals(volume.name()))
         .map(entry -> " Mounting it fails: " + entry.getValue().problem() + ".")
         .findFirst()
         .orElse("");

@@ -99,22 +99,20 @@ record VolumeState(
     return input
         .cluster()
         .known(brick.node(), NodeStatus::bricks)
-        .filter(
-            roots ->
-                Stream.ofNullable(roots.get(name()))
-                    .noneMatch(
-                        root -> root.bricks().get(brick.number()) instanceof BrickContent.Claimed))
+        .filter(roots ->
+            Stream.ofNullable(roots.get(name()))
+                .noneMatch(
+                    root -> root.bricks().get(brick.number()) instanceof BrickContent.Claimed))
         .isPresent();
   }
 
   private boolean isReportedAs(BrickLocation location, Brick.State state) {
     return views.stream()
         .flatMap(view -> view.bricks().stream())
-        .anyMatch(
-            brick ->
-                brick.state() == state
-                    && brick.path().equals(location.path())
-                    && brick.host().equals(input.cluster().ledger().peers().get(location.node())));
+        .anyMatch(brick ->
+            brick.state() == state
+                && brick.path().equals(location.path())
+                && brick.host().equals(input.cluster().ledger().peers().get(location.node())));
   }
 
   Optional<StorageHealth.BrickHealth> health(BrickLocation brick) {

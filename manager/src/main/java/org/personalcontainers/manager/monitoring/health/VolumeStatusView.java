@@ -80,10 +80,9 @@ record VolumeStatusView(HealthInput input, HealthReport report, HealRateTracker 
     if (volume.state() == VolumeList.State.STOPPED
         || (!state.bricks().isEmpty() && !VolumeHealthCheck.hasQuorum(state))
         || findings.stream()
-            .anyMatch(
-                it ->
-                    it.code() == FindingCode.VOLUME_UNAVAILABLE
-                        && it.severity() == Severity.CRITICAL)) {
+            .anyMatch(it ->
+                it.code() == FindingCode.VOLUME_UNAVAILABLE
+                    && it.severity() == Severity.CRITICAL)) {
       return Health.UNAVAILABLE;
     }
     if (volume.state() == VolumeList.State.UNKNOWN) {

@@ -329,11 +329,10 @@ public final class ManagerMetrics implements RequestHandler {
     List<Row<?>> rows = new ArrayList<>();
     new CertificateRepository(cluster.documents())
         .certificates()
-        .forEach(
-            (name, record) -> {
-              long left = Duration.between(now, record.notAfter()).toSeconds();
-              rows.add(Row.of(Tags.of("name", name.value()), left));
-            });
+        .forEach((name, record) -> {
+          long left = Duration.between(now, record.notAfter()).toSeconds();
+          rows.add(Row.of(Tags.of("name", name.value()), left));
+        });
     return rows;
   }
 }

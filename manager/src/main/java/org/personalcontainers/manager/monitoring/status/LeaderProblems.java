@@ -55,16 +55,15 @@ public record LeaderProblems(
     }
     cluster
         .followers()
-        .forEach(
-            (member, progress) -> {
-              NodeName node = member.node();
-              if (ManagerView.isUnreachable(progress) && input.status(node).isPresent()) {
-                managers.put(
-                    node,
-                    new ManagerProblem(
-                        ManagerProblem.Kind.UNREACHABLE, Optional.ofNullable(reasons.get(node))));
-              }
-            });
+        .forEach((member, progress) -> {
+          NodeName node = member.node();
+          if (ManagerView.isUnreachable(progress) && input.status(node).isPresent()) {
+            managers.put(
+                node,
+                new ManagerProblem(
+                    ManagerProblem.Kind.UNREACHABLE, Optional.ofNullable(reasons.get(node))));
+          }
+        });
     Optional<String> stall = cluster.stallReason();
     stall.ifPresent(
         _ -> managers.put(self, new ManagerProblem(ManagerProblem.Kind.STALLED, stall)));

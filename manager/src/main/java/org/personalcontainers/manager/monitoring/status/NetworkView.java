@@ -35,11 +35,10 @@ public record NetworkView(PlanningInput input) {
   private NetworkList.State state(NetworkName name) {
     return input
         .swarm()
-        .map(
-            view ->
-                view.cluster().networks().containsKey(name)
-                    ? NetworkList.State.CREATED
-                    : NetworkList.State.PENDING)
+        .map(view ->
+            view.cluster().networks().containsKey(name)
+                ? NetworkList.State.CREATED
+                : NetworkList.State.PENDING)
         .orElse(NetworkList.State.UNKNOWN);
   }
 }

@@ -191,30 +191,26 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
   public Optional<NodeDetails.Facts> facts(NodeName node) {
     return input
         .status(node)
-        .map(
-            status ->
-                new NodeDetails.Facts(
-                    status.swarm(),
-                    status.pool().map(pool -> pool.peers().size()),
-                    status.bricks().map(NodeView::bricks),
-                    status.mounts().map(this::mounts),
-                    status.machine().ifKnown().map(NodeView::machineDetails),
-                    status.host().flatMap(HostStatus::unmounted),
-                    status.networks().map(networks -> List.copyOf(networks.keySet())),
-                    status
-                        .host()
-                        .ifKnown()
-                        .flatMap(HostStatus::access)
-                        .map(HostAccessStatus::commonDevices)));
+        .map(status ->
+            new NodeDetails.Facts(
+                status.swarm(),
+                status.pool().map(pool -> pool.peers().size()),
+                status.bricks().map(NodeView::bricks),
+                status.mounts().map(this::mounts),
+                status.machine().ifKnown().map(NodeView::machineDetails),
+                status.host().flatMap(HostStatus::unmounted),
+                status.networks().map(networks -> List.copyOf(networks.keySet())),
+                status
+                    .host()
+                    .ifKnown()
+                    .flatMap(HostStatus::access)
+                    .map(HostAccessStatus::commonDevices)));
   }
 
   private static List<NodeDetails.Brick> bricks(SortedMap<VolumeName, BrickRootContent> roots) {
     List<NodeDetails.Brick> all = new ArrayList<>();
-    roots.forEach(
-        (volume, root) ->
-            root.bricks()
-                .keySet()
-                .forEach(number -> all.add(new NodeDetails.Brick(volume, number))));
+    roots.forEach((volume, root) ->
+        root.bricks().keySet().forEach(number -> all.add(new NodeDetails.Brick(volume, number))));
     return all;
   }
 

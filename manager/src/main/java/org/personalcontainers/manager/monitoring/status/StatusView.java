@@ -83,15 +83,10 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
   /** The plan has no step for a service that waits for its dependencies. */
   private static boolean isDeployingInOrder(PlanningInput input) {
     return input.stacks().entrySet().stream()
-        .anyMatch(
-            stack ->
-                stack.getValue() instanceof DesiredStack.Running run
-                    && run.gate()
-                        .filter(gate -> gate.status() == HealthGate.Status.PENDING)
-                        .isPresent()
-                    && !StartOrder.of(run, input.observedStack(stack.getKey()))
-                        .deferred()
-                        .isEmpty());
+        .anyMatch(stack ->
+            stack.getValue() instanceof DesiredStack.Running run
+                && run.gate().filter(gate -> gate.status() == HealthGate.Status.PENDING).isPresent()
+                && !StartOrder.of(run, input.observedStack(stack.getKey())).deferred().isEmpty());
   }
 
   private ClusterStatus.State state(

@@ -59,9 +59,8 @@ public record VolumeListBuilder(PlanningInput input, List<Finding> findings) {
     }
     int arbiters = volume.arbiter().isPresent() ? 1 : 0;
     return observed
-        .map(
-            found ->
-                new VolumeList.Replication(found.replicas() - found.arbiters(), found.arbiters()))
+        .map(found ->
+            new VolumeList.Replication(found.replicas() - found.arbiters(), found.arbiters()))
         .or(() -> Optional.of(new VolumeList.Replication(volume.replicas(), arbiters)));
   }
 
@@ -81,13 +80,12 @@ public record VolumeListBuilder(PlanningInput input, List<Finding> findings) {
       return recorded ? VolumeList.State.LOCAL : VolumeList.State.PENDING;
     }
     return observed
-        .map(
-            found ->
-                switch (found.state()) {
-                  case CREATED -> VolumeList.State.CREATED;
-                  case STARTED -> VolumeList.State.STARTED;
-                  case STOPPED -> VolumeList.State.STOPPED;
-                })
+        .map(found ->
+            switch (found.state()) {
+              case CREATED -> VolumeList.State.CREATED;
+              case STARTED -> VolumeList.State.STARTED;
+              case STOPPED -> VolumeList.State.STOPPED;
+            })
         .orElse(recorded ? VolumeList.State.UNKNOWN : VolumeList.State.PENDING);
   }
 
@@ -156,11 +154,10 @@ public record VolumeListBuilder(PlanningInput input, List<Finding> findings) {
         status
             .get()
             .mounts()
-            .map(
-                all ->
-                    Optional.ofNullable(all.get(mountPoint))
-                        .map(mount -> state(mountPoint, mount))
-                        .orElse(MountState.NOT_MOUNTED));
+            .map(all ->
+                Optional.ofNullable(all.get(mountPoint))
+                    .map(mount -> state(mountPoint, mount))
+                    .orElse(MountState.NOT_MOUNTED));
     return switch (state) {
       case Fact.Known<MountState>(MountState known) ->
           new VolumeList.NodeMount(node, known, Optional.empty());

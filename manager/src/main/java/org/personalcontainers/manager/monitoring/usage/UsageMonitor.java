@@ -125,9 +125,8 @@ public final class UsageMonitor {
       List<Thread> threads =
           updateNodes(nodes.get()).stream()
               .filter(node -> names.contains(node.spec().name()))
-              .map(
-                  node ->
-                      Thread.startVirtualThread(new FutureTask<>(() -> measure(node.current()))))
+              .map(node ->
+                  Thread.startVirtualThread(new FutureTask<>(() -> measure(node.current()))))
               .toList();
       long deadline = System.nanoTime() + window.plusMillis(500).toNanos();
       for (Thread thread : threads) {
@@ -179,10 +178,9 @@ public final class UsageMonitor {
   /** Returns the one-minute samples of these nodes. */
   public synchronized RecentUsage lastHour(Set<NodeName> names) {
     SortedMap<NodeName, ClusterUsage.History> histories = new TreeMap<>();
-    names.forEach(
-        name ->
-            histories.put(
-                name, history(UsageSeries.RECENT_STEP, Optional.ofNullable(lastHour.get(name)))));
+    names.forEach(name ->
+        histories.put(
+            name, history(UsageSeries.RECENT_STEP, Optional.ofNullable(lastHour.get(name)))));
     return new RecentUsage(histories);
   }
 
@@ -451,13 +449,12 @@ public final class UsageMonitor {
           .forEach(container -> startMicros.put(container.id(), container.cpuMicros()));
       long millis = Math.max(1, end.uptimeMillis() - start.uptimeMillis());
       return end.containers().stream()
-          .map(
-              container -> {
-                long micros = container.cpuMicros();
-                long used = Math.max(0, micros - startMicros.getOrDefault(container.id(), micros));
-                return new ClusterUsage.Service(
-                    container.service(), 1, used / millis, container.memoryBytes(), List.of(node));
-              })
+          .map(container -> {
+            long micros = container.cpuMicros();
+            long used = Math.max(0, micros - startMicros.getOrDefault(container.id(), micros));
+            return new ClusterUsage.Service(
+                container.service(), 1, used / millis, container.memoryBytes(), List.of(node));
+          })
           .toList();
     }
   }

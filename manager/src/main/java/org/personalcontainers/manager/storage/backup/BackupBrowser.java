@@ -49,14 +49,13 @@ public final class BackupBrowser {
       Stream<FileListing.Entry> parts =
           manifest.parts().stream()
               .filter(saved -> saved.snapshot().isPresent())
-              .map(
-                  saved -> {
-                    boolean isDump = saved.part().dump().isPresent();
-                    return entry(
-                        saved.part().name(),
-                        isDump || saved.attributes().isEmpty(),
-                        Optional.of(saved.bytes()).filter(_ -> !isDump));
-                  });
+              .map(saved -> {
+                boolean isDump = saved.part().dump().isPresent();
+                return entry(
+                    saved.part().name(),
+                    isDump || saved.attributes().isEmpty(),
+                    Optional.of(saved.bytes()).filter(_ -> !isDump));
+              });
       return new FileListing(
           Stream.concat(parts, Stream.of(entry(configuration(), true, Optional.empty()))).toList(),
           false);
@@ -109,9 +108,8 @@ public final class BackupBrowser {
   static Place find(BackupManifest manifest, String path) {
     String plain = path.replaceFirst("/$", "");
     return manifest.parts().stream()
-        .filter(
-            saved ->
-                saved.snapshot().isPresent() && (plain + "/").startsWith(saved.part().name() + "/"))
+        .filter(saved ->
+            saved.snapshot().isPresent() && (plain + "/").startsWith(saved.part().name() + "/"))
         .max(Comparator.comparingInt(saved -> saved.part().name().length()))
         .map(saved -> new Place(saved, plain.substring(saved.part().name().length())))
         .filter(place -> place.path().matches("(/(?!\\.\\.?(/|$))[^/\\x00]+)*"))
@@ -146,12 +144,10 @@ public final class BackupBrowser {
   private ServerResponse stream(String path) {
     Source source =
         sources(path).stream()
-            .filter(
-                it ->
-                    list(it).entries().stream()
-                        .anyMatch(
-                            entry ->
-                                entry.path().isEmpty() && entry.type() == FileListing.Type.FILE))
+            .filter(it ->
+                list(it).entries().stream()
+                    .anyMatch(
+                        entry -> entry.path().isEmpty() && entry.type() == FileListing.Type.FILE))
             .findFirst()
             .orElseThrow(() -> notFound(path));
     return ServerResponse.stream(

@@ -148,11 +148,10 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
     }
     if (state.spec().isPaused()
         && state.ledger().operations().unfinished().stream()
-            .anyMatch(
-                it ->
-                    !it.isRunning()
-                        && it.task() instanceof OperationTask.Backup(BackupAction.Restore files, _)
-                        && files.stack().isEmpty())) {
+            .anyMatch(it ->
+                !it.isRunning()
+                    && it.task() instanceof OperationTask.Backup(BackupAction.Restore files, _)
+                    && files.stack().isEmpty())) {
       throw ApiException.conflict(
           "the shared files were not restored", "run pcctl cluster restore again");
     }
@@ -269,19 +268,17 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
     Optional<StackName> stopped =
         action
             .stack()
-            .filter(
-                stack ->
-                    action instanceof BackupAction.Restore it
-                        && it.starts()
-                        && StackImport.staysStopped(context, stack));
+            .filter(stack ->
+                action instanceof BackupAction.Restore it
+                    && it.starts()
+                    && StackImport.staysStopped(context, stack));
     String message =
         Stream.concat(Stream.of(message(action, progress, success)), progress.notes().stream())
                 .collect(Collectors.joining("; "))
             + stopped
-                .map(
-                    stack ->
-                        "; it stays stopped, because it uses a LAN address or a NAS share; when the original cluster is gone, run: pcctl stack start "
-                            + stack)
+                .map(stack ->
+                    "; it stays stopped, because it uses a LAN address or a NAS share; when the original cluster is gone, run: pcctl stack start "
+                        + stack)
                 .orElse("");
     running.finish(
         Operation.State.SUCCEEDED,

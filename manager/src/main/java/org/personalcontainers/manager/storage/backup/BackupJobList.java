@@ -146,9 +146,8 @@ final class BackupJobList {
             .filter(mount -> part.dump().isEmpty() && data.location(mount).equals(part.location()))
             .map(mount -> mount.service().name());
     return Stream.concat(part.service().stream(), others)
-        .flatMap(
-            service ->
-                tasks.stream().filter(task -> task.isRunning() && task.service().equals(service)))
+        .flatMap(service ->
+            tasks.stream().filter(task -> task.isRunning() && task.service().equals(service)))
         .flatMap(task -> task.node().stream())
         .findFirst();
   }
@@ -163,9 +162,8 @@ final class BackupJobList {
           parts.stream()
               .flatMap(part -> part.location().stream())
               .filter(it -> !(it instanceof DataLocation.Local local) || local.node().equals(node))
-              .filter(
-                  it ->
-                      stack.isPresent() && coverage.otherUsers(stack.get(), it).findAny().isEmpty())
+              .filter(it ->
+                  stack.isPresent() && coverage.otherUsers(stack.get(), it).findAny().isEmpty())
               .toList();
       if (!here.isEmpty()) {
         jobs.add(
@@ -199,11 +197,10 @@ final class BackupJobList {
           part.dump().isEmpty()
               && part.location().orElse(null) instanceof DataLocation.Shared shared
               && state.spec().storage().sharedVolumes().stream()
-                  .anyMatch(
-                      it ->
-                          it.mount().equals(shared.mount())
-                              && state.ledger().volumes().get(it.name())
-                                  instanceof VolumeRecord.Created);
+                  .anyMatch(it ->
+                      it.mount().equals(shared.mount())
+                          && state.ledger().volumes().get(it.name())
+                              instanceof VolumeRecord.Created);
       boolean live =
           isRunning()
               && !stops
@@ -230,23 +227,20 @@ final class BackupJobList {
     current
         .map(StackRevision::images)
         .orElseGet(TreeMap::new)
-        .forEach(
-            (service, image) ->
-                new StackStateLookup(context, stack.orElseThrow())
-                    .observed()
-                    .map(observed -> observed.services().get(service))
-                    .flatMap(ServiceStatus::pinnedImage)
-                    .filter(
-                        pinned ->
-                            ImageReference.parse(image)
-                                .filter(
-                                    own ->
-                                        own.digest().isEmpty()
-                                            && own.name().equals(pinned.name())
-                                            && own.tag().equals(pinned.tag()))
-                                .isPresent())
-                    .flatMap(ImageReference::digest)
-                    .ifPresent(digest -> images.put(service, image + "@" + digest)));
+        .forEach((service, image) ->
+            new StackStateLookup(context, stack.orElseThrow())
+                .observed()
+                .map(observed -> observed.services().get(service))
+                .flatMap(ServiceStatus::pinnedImage)
+                .filter(pinned ->
+                    ImageReference.parse(image)
+                        .filter(own ->
+                            own.digest().isEmpty()
+                                && own.name().equals(pinned.name())
+                                && own.tag().equals(pinned.tag()))
+                        .isPresent())
+                .flatMap(ImageReference::digest)
+                .ifPresent(digest -> images.put(service, image + "@" + digest)));
     add(
         new BackupJob.SaveManifest(
             run, stack, reason, current.map(StackRevision::number), images, List.of()),
@@ -260,17 +254,15 @@ final class BackupJobList {
     long round = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
     BackupList.Item last =
         repository.backups().stream()
-            .filter(
-                it ->
-                    it.stack().equals(stack)
-                        && it.cluster().equals(repository.access().host())
-                        && it.reason() != BackupAction.Reason.RESTORE)
+            .filter(it ->
+                it.stack().equals(stack)
+                    && it.cluster().equals(repository.access().host())
+                    && it.reason() != BackupAction.Reason.RESTORE)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "the repository has no backup of " + BackupAction.describe(stack),
-                        "to make one, run: pcctl backup run"));
+            .orElseThrow(() ->
+                ApiException.notFound(
+                    "the repository has no backup of " + BackupAction.describe(stack),
+                    "to make one, run: pcctl backup run"));
     for (SavedPart saved : repository.manifest(last.id()).parts()) {
       if (saved.snapshot().isPresent()) {
         if (saved.part().location().isEmpty()) {
@@ -341,17 +333,15 @@ final class BackupJobList {
                 .filter(part -> part.mount().equals(saved.mount()))
                 .findFirst()
             : NamedVolumes.mounts(revision.get().stack(), stack.orElseThrow()).stream()
-                .filter(
-                    mount ->
-                        BackupCoverage.name(mount.service(), mount.mount()).equals(saved.mount()))
+                .filter(mount ->
+                    BackupCoverage.name(mount.service(), mount.mount()).equals(saved.mount()))
                 .flatMap(mount -> data.location(mount).stream())
                 .findFirst()
                 .map(saved::at);
-    return target.orElseThrow(
-        () ->
-            ApiException.unprocessable(
-                "the cluster has no place for " + saved.mount(),
-                "add the shared volume or the node label that it needs, or get its files with: pcctl backup download"));
+    return target.orElseThrow(() ->
+        ApiException.unprocessable(
+            "the cluster has no place for " + saved.mount(),
+            "add the shared volume or the node label that it needs, or get its files with: pcctl backup download"));
   }
 
   /** The files that a removed stack had left have no revision, and go into the deployed one. */
@@ -387,14 +377,13 @@ final class BackupJobList {
   Restoration restoration(BackupManifest manifest, BackupId id, String actor) {
     notes.addAll(BackupService.unloadedDumps(manifest, id));
     Optional<StackImport> imported =
-        stack.map(
-            name ->
-                StackImport.of(
-                    context,
-                    name,
-                    withRevision(manifest),
-                    ClusterRestorer.replacements(manifest, state.spec()),
-                    new Attribution(actor, context.clock().instant())));
+        stack.map(name ->
+            StackImport.of(
+                context,
+                name,
+                withRevision(manifest),
+                ClusterRestorer.replacements(manifest, state.spec()),
+                new Attribution(actor, context.clock().instant())));
     List<BlockVolumeGroup> volumes =
         imported
             .map(it -> NamedVolumes.blockGroups(it.revision().stack(), it.name()))
@@ -469,27 +458,23 @@ final class BackupJobList {
     SortedMap<NodeName, DockerVolumes> reported =
         context.dockerVolumes(context.lastPass().input(), false);
     return restoration.parts().stream()
-        .map(
-            part ->
-                new BackupPart(
-                    part.target().mount(),
-                    part.target().location(),
-                    // A dump is loaded into an empty directory.
-                    part.saved().part().dump().isPresent() ? List.of() : part.target().excludes(),
-                    Optional.empty()))
-        .filter(
-            part ->
-                switch (part.location().orElseThrow()) {
-                  case DataLocation.Block(var name) ->
-                      state.ledger().blocks().volume(name).isPresent();
-                  case DataLocation.Local(String name, NodeName node) ->
-                      Stream.ofNullable(reported.get(node))
-                          .allMatch(
-                              found ->
-                                  found.volumes().stream().anyMatch(it -> it.name().equals(name)));
-                  case DataLocation.Shared shared ->
-                      !new BindSourceUploads(context).isAbsent(shared.path());
-                })
+        .map(part ->
+            new BackupPart(
+                part.target().mount(),
+                part.target().location(),
+                // A dump is loaded into an empty directory.
+                part.saved().part().dump().isPresent() ? List.of() : part.target().excludes(),
+                Optional.empty()))
+        .filter(part ->
+            switch (part.location().orElseThrow()) {
+              case DataLocation.Block(var name) -> state.ledger().blocks().volume(name).isPresent();
+              case DataLocation.Local(String name, NodeName node) ->
+                  Stream.ofNullable(reported.get(node))
+                      .allMatch(
+                          found -> found.volumes().stream().anyMatch(it -> it.name().equals(name)));
+              case DataLocation.Shared shared ->
+                  !new BindSourceUploads(context).isAbsent(shared.path());
+            })
         .toList();
   }
 
@@ -509,17 +494,15 @@ final class BackupJobList {
                             : repository.node(),
                     TreeMap::new,
                     Collectors.toList()))
-            .forEach(
-                (node, parts) -> {
-                  Optional<DataLocation> mount =
-                      parts.stream()
-                          .flatMap(part -> part.target().location().stream())
-                          .filter(DataLocation.Shared.class::isInstance)
-                          .findFirst();
-                  var job =
-                      new BackupJob.CheckRestore(parts, stack.isPresent() && !action.replaces());
-                  add(job, mount, node, false);
-                });
+            .forEach((node, parts) -> {
+              Optional<DataLocation> mount =
+                  parts.stream()
+                      .flatMap(part -> part.target().location().stream())
+                      .filter(DataLocation.Shared.class::isInstance)
+                      .findFirst();
+              var job = new BackupJob.CheckRestore(parts, stack.isPresent() && !action.replaces());
+              add(job, mount, node, false);
+            });
         yield progress(false, List.of());
       }
       case KEEP -> prepare(restoration, action.keeps());
@@ -540,10 +523,9 @@ final class BackupJobList {
     Stream.concat(
             current.stream().flatMap(_ -> covered(false).parts().stream()),
             existing(restoration).stream())
-        .filter(
-            part ->
-                !(part.location().orElse(null) instanceof DataLocation.Local local)
-                    || state.spec().nodes().containsKey(local.node()))
+        .filter(part ->
+            !(part.location().orElse(null) instanceof DataLocation.Local local)
+                || state.spec().nodes().containsKey(local.node()))
         .forEach(part -> parts.merge(part.location(), part, BackupPart::union));
     save(List.copyOf(parts.values()), BackupAction.Reason.RESTORE, true);
   }

@@ -66,10 +66,9 @@ record BackupQueue(Operations operations, PlanningInput input, Instant now) {
     return input.stacks().get(stack) instanceof DesiredStack.Running
         && input
             .observedStack(stack)
-            .filter(
-                it ->
-                    it.services().values().stream()
-                        .allMatch(service -> service.running() >= service.desired()))
+            .filter(it ->
+                it.services().values().stream()
+                    .allMatch(service -> service.running() >= service.desired()))
             .isEmpty();
   }
 

@@ -124,9 +124,8 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
   /** Returns whether a backup of the stack has begun, or is in the queue. */
   public static boolean isRunning(Ledger ledger, Optional<StackName> stack) {
     return ledger.operations().running(OperationTask.Backup.class).stream()
-        .anyMatch(
-            it ->
-                it.action() instanceof BackupAction.BackUp backUp && backUp.stack().equals(stack));
+        .anyMatch(it ->
+            it.action() instanceof BackupAction.BackUp backUp && backUp.stack().equals(stack));
   }
 
   public Optional<RepositoryAccess> access() {
@@ -137,9 +136,8 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
   /** Returns empty unless the credentials are for the repository in cluster.yml. */
   public Optional<RepositoryAccess> access(ClusterSpec spec) {
     return access()
-        .filter(
-            access ->
-                spec.backup().map(BackupSpec::repository).equals(Optional.of(access.repository())));
+        .filter(access ->
+            spec.backup().map(BackupSpec::repository).equals(Optional.of(access.repository())));
   }
 
   public Results results() {

@@ -54,23 +54,21 @@ public record BackupScheduler(ApiContext context) {
             tests.handled(),
             results.byAction());
     if (!actions.isEmpty() || !updated.equals(results)) {
-      context.changeReadingStore(
-          current ->
-              new Proposal.Accepted(
-                  BackupService.enqueue(current, actions, REQUESTER, now),
-                  List.of(records.write(updated))));
+      context.changeReadingStore(current ->
+          new Proposal.Accepted(
+              BackupService.enqueue(current, actions, REQUESTER, now),
+              List.of(records.write(updated))));
       backups
           .missed()
-          .ifPresent(
-              time ->
-                  context
-                      .eventLog()
-                      .record(
-                          EventType.BACKUP_RUN_MISSED,
-                          EventSubject.CLUSTER,
-                          "the backups of "
-                              + time
-                              + " were not made, because the cluster was not running"));
+          .ifPresent(time ->
+              context
+                  .eventLog()
+                  .record(
+                      EventType.BACKUP_RUN_MISSED,
+                      EventSubject.CLUSTER,
+                      "the backups of "
+                          + time
+                          + " were not made, because the cluster was not running"));
     }
   }
 
@@ -99,10 +97,9 @@ public record BackupScheduler(ApiContext context) {
   private static boolean isRetryDue(
       ClusterState state, BackupAction action, BackupStatus.Result last, Instant now) {
     return last.failure()
-            .filter(
-                it ->
-                    it.attempts() == 1
-                        && Duration.between(it.at(), now).abs().compareTo(RETRY_DELAY) > 0)
+            .filter(it ->
+                it.attempts() == 1
+                    && Duration.between(it.at(), now).abs().compareTo(RETRY_DELAY) > 0)
             .isPresent()
         && state
             .ledger()

@@ -80,19 +80,16 @@ public record BackupService(ApiContext context) {
     List<BackupStatus.NotCovered> missing = new ArrayList<>();
     for (Optional<StackName> stack : BackupRecords.targets(state.stacks())) {
       Optional<BackupCoverage.Covered> covered =
-          coverage.flatMap(
-              all ->
-                  stack.isEmpty()
-                      ? Optional.of(all.ofCluster())
-                      : new StackUpdater(context, stack.get())
-                          .effectiveRevision()
-                          .map(
-                              revision ->
-                                  all.of(
-                                      stack.get(),
-                                      revision,
-                                      state.stacks().get(stack.get())
-                                          instanceof DesiredStack.Running)));
+          coverage.flatMap(all ->
+              stack.isEmpty()
+                  ? Optional.of(all.ofCluster())
+                  : new StackUpdater(context, stack.get())
+                      .effectiveRevision()
+                      .map(revision ->
+                          all.of(
+                              stack.get(),
+                              revision,
+                              state.stacks().get(stack.get()) instanceof DesiredStack.Running)));
       covered.ifPresent(it -> missing.addAll(it.notCovered()));
       targets.add(
           new BackupStatus.Target(
@@ -211,12 +208,11 @@ public record BackupService(ApiContext context) {
 
   /** Six groups of five characters have 148 bits, and are easy to type from paper. */
   private static String newPassword() {
-    return Stream.generate(
-            () ->
-                RANDOM
-                    .ints(5, 0, PASSWORD_CHARACTERS.length())
-                    .mapToObj(i -> PASSWORD_CHARACTERS.substring(i, i + 1))
-                    .collect(Collectors.joining()))
+    return Stream.generate(() ->
+            RANDOM
+                .ints(5, 0, PASSWORD_CHARACTERS.length())
+                .mapToObj(i -> PASSWORD_CHARACTERS.substring(i, i + 1))
+                .collect(Collectors.joining()))
         .limit(6)
         .collect(Collectors.joining("-"));
   }
@@ -282,38 +278,34 @@ public record BackupService(ApiContext context) {
       String reason,
       UnaryOperator<ClusterSpec> change)
       throws InterruptedException {
-    context.changeReadingStore(
-        state -> {
-          BackupRecords records = BackupRecords.of(context);
-          Instant now = context.clock().instant();
-          List<DocumentWrite> writes = new ArrayList<>(List.of(records.write(access)));
-          ClusterSpec spec = change.apply(state.spec());
-          if (records
-              .access(state.spec())
-              .filter(old -> old.repository().equals(access.repository()))
-              .isEmpty()) {
-            if (!state.ledger().operations().running(OperationTask.Backup.class).isEmpty()) {
-              throw ApiException.conflict(
-                  "an operation is using the old repository",
-                  "wait for it, or cancel it; see: pcctl operation ls");
-            }
-            writes.add(records.write(BackupRecords.Results.start(now)));
-          }
-          if (spec.equals(state.spec())) {
-            return new Proposal.Accepted(state, writes);
-          }
-          ClusterState next = state.withSpec(spec);
-          var entry =
-              new RevisionList.Entry(next.ledger().revision(), now, request.actor(), reason);
-          writes.addAll(
-              context
-                  .history()
-                  .writes(
-                      state,
-                      entry,
-                      NodeYamlEditor.withSections(context.history().yaml(state), spec)));
-          return new Proposal.Accepted(next, writes);
-        });
+    context.changeReadingStore(state -> {
+      BackupRecords records = BackupRecords.of(context);
+      Instant now = context.clock().instant();
+      List<DocumentWrite> writes = new ArrayList<>(List.of(records.write(access)));
+      ClusterSpec spec = change.apply(state.spec());
+      if (records
+          .access(state.spec())
+          .filter(old -> old.repository().equals(access.repository()))
+          .isEmpty()) {
+        if (!state.ledger().operations().running(OperationTask.Backup.class).isEmpty()) {
+          throw ApiException.conflict(
+              "an operation is using the old repository",
+              "wait for it, or cancel it; see: pcctl operation ls");
+        }
+        writes.add(records.write(BackupRecords.Results.start(now)));
+      }
+      if (spec.equals(state.spec())) {
+        return new Proposal.Accepted(state, writes);
+      }
+      ClusterState next = state.withSpec(spec);
+      var entry = new RevisionList.Entry(next.ledger().revision(), now, request.actor(), reason);
+      writes.addAll(
+          context
+              .history()
+              .writes(
+                  state, entry, NodeYamlEditor.withSections(context.history().yaml(state), spec)));
+      return new Proposal.Accepted(next, writes);
+    });
   }
 
   public void resume(RequestContext request) throws InterruptedException {
@@ -417,10 +409,9 @@ public record BackupService(ApiContext context) {
         start(
             request,
             all.stream()
-                .filter(
-                    it ->
-                        selection.stacks().isEmpty()
-                            || it.filter(selection.stacks()::contains).isPresent())
+                .filter(it ->
+                    selection.stacks().isEmpty()
+                        || it.filter(selection.stacks()::contains).isPresent())
                 .map(action)
                 .toList()));
   }
@@ -512,10 +503,9 @@ public record BackupService(ApiContext context) {
     if (queued(context.state().ledger(), action).isEmpty()) {
       restoration
           .stack()
-          .ifPresent(
-              it ->
-                  new StackData(context.state(), StackRepository.of(context))
-                      .checkNoOperation(it.name(), it.revision().stack()));
+          .ifPresent(it ->
+              new StackData(context.state(), StackRepository.of(context))
+                  .checkNoOperation(it.name(), it.revision().stack()));
     }
     return new BackupMessages.Started(
         start(request, List.of(action)),
@@ -527,10 +517,9 @@ public record BackupService(ApiContext context) {
   static List<String> unloadedDumps(BackupManifest manifest, BackupId id) {
     return manifest.parts().stream()
         .filter(saved -> saved.part().location().isEmpty())
-        .map(
-            saved ->
-                "%s is not loaded automatically; to get it, run: pcctl backup download %s %1$s"
-                    .formatted(saved.part().name(), id))
+        .map(saved ->
+            "%s is not loaded automatically; to get it, run: pcctl backup download %s %1$s"
+                .formatted(saved.part().name(), id))
         .toList();
   }
 
@@ -541,11 +530,10 @@ public record BackupService(ApiContext context) {
     manifest.parts().forEach(part -> warnings.addAll(part.warnings()));
     restoration
         .untouched()
-        .forEach(
-            mount ->
-                warnings.add(
-                    "%s is read-only, and is left as it is; to restore it too, move its directory away first"
-                        .formatted(mount)));
+        .forEach(mount ->
+            warnings.add(
+                "%s is read-only, and is left as it is; to restore it too, move its directory away first"
+                    .formatted(mount)));
     for (BackupJob.RestorePart part : restoration.parts()) {
       if (action.replaces()
           && part.deletes()

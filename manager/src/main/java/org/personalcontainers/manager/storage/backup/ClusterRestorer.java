@@ -75,13 +75,12 @@ public record ClusterRestorer(ApiContext context) {
         all.stream()
             .filter(it -> it.stack().isEmpty())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "the repository has no complete backup of a cluster",
-                        listing.unverified() > 0
-                            ? "it has backups with another recovery key; check the key"
-                            : "check the location, the cluster and the time"));
+            .orElseThrow(() ->
+                ApiException.notFound(
+                    "the repository has no complete backup of a cluster",
+                    listing.unverified() > 0
+                        ? "it has backups with another recovery key; check the key"
+                        : "check the location, the cluster and the time"));
     BackupManifest manifest = repository.manifest(own.id());
     List<String> warnings = new ArrayList<>();
     ClusterSpec old = SpecUpdater.parseSpec(manifest.export().clusterYaml());
@@ -153,10 +152,9 @@ public record ClusterRestorer(ApiContext context) {
       List<BackupList.Item> all, BackupMessages.RestoreCluster options) {
     List<BackupList.Item> selected =
         all.stream()
-            .filter(
-                it ->
-                    it.reason() != BackupAction.Reason.RESTORE
-                        && options.before().filter(it.time()::isAfter).isEmpty())
+            .filter(it ->
+                it.reason() != BackupAction.Reason.RESTORE
+                    && options.before().filter(it.time()::isAfter).isEmpty())
             .filter(it -> options.cluster().stream().allMatch(it.cluster()::equals))
             .toList();
     List<String> clusters = selected.stream().map(BackupList.Item::cluster).distinct().toList();
@@ -184,10 +182,9 @@ public record ClusterRestorer(ApiContext context) {
     List<BackupList.Item> backups = new ArrayList<>();
     boolean filesFailed =
         operations.unfinished().stream()
-            .anyMatch(
-                it ->
-                    it.task() instanceof OperationTask.Backup(BackupAction.Restore files, _)
-                        && files.stack().isEmpty());
+            .anyMatch(it ->
+                it.task() instanceof OperationTask.Backup(BackupAction.Restore files, _)
+                    && files.stack().isEmpty());
     // Once services have started, the shared files can be newer than the backup.
     if (!state.spec().isPaused() || filesFailed || state.stacks().isEmpty()) {
       backups.add(own);
@@ -223,9 +220,8 @@ public record ClusterRestorer(ApiContext context) {
     Map<NodeName, NodeName> replacements = new TreeMap<>();
     old.stream()
         .filter(node -> !spec.nodes().containsKey(node))
-        .forEach(
-            node ->
-                replacements.put(node, candidates.get(replacements.size() % candidates.size())));
+        .forEach(node ->
+            replacements.put(node, candidates.get(replacements.size() % candidates.size())));
     return replacements;
   }
 
@@ -268,11 +264,10 @@ public record ClusterRestorer(ApiContext context) {
     old.ingress()
         .vip()
         .filter(_ -> current.ingress().vip().isEmpty())
-        .ifPresent(
-            vip ->
-                warnings.add(
-                    "the floating address is not restored; when the original cluster is gone, run: pcctl cluster vip "
-                        + vip));
+        .ifPresent(vip ->
+            warnings.add(
+                "the floating address is not restored; when the original cluster is gone, run: pcctl cluster vip "
+                    + vip));
     return current.toBuilder()
         .nodes(nodes)
         .networks(networks)
@@ -298,12 +293,11 @@ public record ClusterRestorer(ApiContext context) {
   /** Existing documents stay as they are. */
   private void addDocuments(SortedMap<String, String> saved) throws InterruptedException {
     Map<DocumentName, String> documents = new TreeMap<>();
-    saved.forEach(
-        (name, text) ->
-            documents.compute(
-                new DocumentName(name),
-                (_, _) ->
-                    BackupRecords.RESTORED_KINDS.contains(BackupRecords.kind(name)) ? text : null));
+    saved.forEach((name, text) ->
+        documents.compute(
+            new DocumentName(name),
+            (_, _) ->
+                BackupRecords.RESTORED_KINDS.contains(BackupRecords.kind(name)) ? text : null));
     new StackFileWriter(context).store(documents);
   }
 }

@@ -35,10 +35,9 @@ record RepositoryClient(ApiContext context, RepositoryAccess access, NodeName no
   static RepositoryAccess access(ApiContext context) {
     return BackupRecords.of(context)
         .access(context.state().spec())
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "backups are not set up", "to set them up, run: pcctl backup init REPOSITORY"));
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "backups are not set up", "to set them up, run: pcctl backup init REPOSITORY"));
   }
 
   /** Uses a manager node, because the requests have the recovery key. */

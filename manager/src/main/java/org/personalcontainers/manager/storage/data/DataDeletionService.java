@@ -128,12 +128,11 @@ public record DataDeletionService(ApiContext context) {
       NamedVolumes.blockName(name)
           .filter(data.state().ledger().blocks().volumes()::containsKey)
           .ifPresent(volume -> copies.add(new DataLocation.Block(volume)));
-      reported.forEach(
-          (node, found) -> {
-            if (found.volumes().stream().anyMatch(it -> it.local() && it.name().equals(name))) {
-              copies.add(new DataLocation.Local(name, node));
-            }
-          });
+      reported.forEach((node, found) -> {
+        if (found.volumes().stream().anyMatch(it -> it.local() && it.name().equals(name))) {
+          copies.add(new DataLocation.Local(name, node));
+        }
+      });
       for (VolumePins.Entry entry : records) {
         if (entry.volume().equals(name)) {
           entry.node().ifPresent(node -> copies.add(new DataLocation.Local(name, node)));
@@ -186,12 +185,11 @@ public record DataDeletionService(ApiContext context) {
           .ledger()
           .blocks()
           .volumes()
-          .forEach(
-              (name, volume) -> {
-                if (volume.stack().equals(stack) && name.value().startsWith(stack + "_")) {
-                  names.add(name.value());
-                }
-              });
+          .forEach((name, volume) -> {
+            if (volume.stack().equals(stack) && name.value().startsWith(stack + "_")) {
+              names.add(name.value());
+            }
+          });
       return names;
     }
   }

@@ -49,10 +49,9 @@ public record VolumeMoveService(ApiContext context) {
     StackData.Use use =
         data.find(name).stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "no stack uses \"" + name + "\"", "to list volumes, run: pcctl volume ls"));
+            .orElseThrow(() ->
+                ApiException.notFound(
+                    "no stack uses \"" + name + "\"", "to list volumes, run: pcctl volume ls"));
     OperationService.checkNoConflict(state, new OperationScope.OfStack(use.stack()));
     Optional<NodeName> node = destination.node();
     if (node.filter(it -> !state.spec().nodes().containsKey(it)).isPresent()) {
@@ -166,11 +165,10 @@ public record VolumeMoveService(ApiContext context) {
     private DataLocation checkSource() {
       DataLocation source =
           data.location(use.mount())
-              .orElseThrow(
-                  () ->
-                      refuse(
-                          "it is outside the shared volume, has a driver, or exists on several nodes",
-                          "copy its files to a new volume by hand"));
+              .orElseThrow(() ->
+                  refuse(
+                      "it is outside the shared volume, has a driver, or exists on several nodes",
+                      "copy its files to a new volume by hand"));
       for (StackName other : data.users(source)) {
         if (!other.equals(use.stack())) {
           throw refuse(
@@ -204,13 +202,11 @@ public record VolumeMoveService(ApiContext context) {
               input.spec().nodes().keySet().stream())
           .flatMap(nodes -> nodes)
           .filter(node -> !input.ledger().blocks().fenced().contains(node))
-          .filter(
-              node ->
-                  input
-                      .member(node)
-                      .filter(
-                          it -> it.availability() == Availability.ACTIVE && constraints.allow(it))
-                      .isPresent())
+          .filter(node ->
+              input
+                  .member(node)
+                  .filter(it -> it.availability() == Availability.ACTIVE && constraints.allow(it))
+                  .isPresent())
           .findFirst()
           .orElseThrow(() -> refuse("no active node can run its services", "choose a node"));
     }
@@ -252,25 +248,22 @@ public record VolumeMoveService(ApiContext context) {
       return location instanceof DataLocation.Shared shared
           && input.spec().storage().sharedVolumes().stream()
               .filter(volume -> volume.mount().equals(shared.mount()))
-              .noneMatch(
-                  volume ->
-                      input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Created);
+              .noneMatch(volume ->
+                  input.ledger().volumes().get(volume.name()) instanceof VolumeRecord.Created);
     }
 
     private void addBlockStore() throws InterruptedException {
       if (!input.spec().storage().hasBlockStore() && !request.isDryRun()) {
-        context.changeReadingStore(
-            state ->
-                BlockStoreEditor.add(
-                        new Proposal.Accepted(state),
-                        context.history(),
-                        context.clock().instant(),
-                        request.actor())
-                    .orElseThrow(
-                        () ->
-                            refuse(
-                                "cluster.yml does not allow block volumes",
-                                "set block_volumes: true under storage: pcctl cluster edit")));
+        context.changeReadingStore(state ->
+            BlockStoreEditor.add(
+                    new Proposal.Accepted(state),
+                    context.history(),
+                    context.clock().instant(),
+                    request.actor())
+                .orElseThrow(() ->
+                    refuse(
+                        "cluster.yml does not allow block volumes",
+                        "set block_volumes: true under storage: pcctl cluster edit")));
       }
     }
   }

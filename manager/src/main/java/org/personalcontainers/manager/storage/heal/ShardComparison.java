@@ -72,16 +72,13 @@ final class ShardComparison {
   /** Returns the nodes whose copy of a differing block is not that of a majority. */
   SortedSet<NodeName> outliers() {
     SortedSet<NodeName> nodes = new TreeSet<>(last.keySet());
-    nodes.removeIf(
-        node ->
-            unchanged.stream()
-                .allMatch(
-                    block ->
-                        2
-                                * Collections.frequency(
-                                    checksums(last, block),
-                                    Objects.requireNonNull(last.get(node))[block])
-                            > last.size()));
+    nodes.removeIf(node ->
+        unchanged.stream()
+            .allMatch(block ->
+                2
+                        * Collections.frequency(
+                            checksums(last, block), Objects.requireNonNull(last.get(node))[block])
+                    > last.size()));
     return nodes;
   }
 

@@ -46,9 +46,8 @@ record SplitBrainFinder(List<Report> reports) {
   /** Returns the files and directories of which Gluster can use no copy as the source. */
   List<Gfid> withoutSource() {
     return byGfid().entrySet().stream()
-        .filter(
-            file ->
-                Stream.of(ChangeType.values()).anyMatch(type -> hasNoSource(file.getValue(), type)))
+        .filter(file ->
+            Stream.of(ChangeType.values()).anyMatch(type -> hasNoSource(file.getValue(), type)))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -57,17 +56,16 @@ record SplitBrainFinder(List<Report> reports) {
   List<Found> find() {
     List<Found> found = new ArrayList<>();
     byGfid()
-        .forEach(
-            (gfid, copies) -> {
-              if (hasNoSource(copies, ChangeType.DATA) && types(copies).contains(FileType.FILE)) {
-                found.add(found(gfid, Conflict.DATA, copies));
-              } else if (hasNoSource(copies, ChangeType.METADATA)) {
-                found.add(found(gfid, Conflict.METADATA, copies));
-              }
-              if (hasNoSource(copies, ChangeType.ENTRY)) {
-                found.addAll(conflictingEntries(gfid));
-              }
-            });
+        .forEach((gfid, copies) -> {
+          if (hasNoSource(copies, ChangeType.DATA) && types(copies).contains(FileType.FILE)) {
+            found.add(found(gfid, Conflict.DATA, copies));
+          } else if (hasNoSource(copies, ChangeType.METADATA)) {
+            found.add(found(gfid, Conflict.METADATA, copies));
+          }
+          if (hasNoSource(copies, ChangeType.ENTRY)) {
+            found.addAll(conflictingEntries(gfid));
+          }
+        });
     found.sort(Comparator.comparing(one -> one.file().path()));
     return found;
   }
@@ -80,10 +78,9 @@ record SplitBrainFinder(List<Report> reports) {
     int needed = type == ChangeType.ENTRY ? 1 : reports.size() - 1;
     return reports.stream()
         .map(report -> new BrickFileReport.Outdated(report.files().client(), type))
-        .allMatch(
-            mark ->
-                copies.stream().filter(other -> other.copy().outdated().contains(mark)).count()
-                    >= needed);
+        .allMatch(mark ->
+            copies.stream().filter(other -> other.copy().outdated().contains(mark)).count()
+                >= needed);
   }
 
   /** Gluster merges the other entries of the directory by itself. */
@@ -93,9 +90,8 @@ record SplitBrainFinder(List<Report> reports) {
         .values()
         .stream()
         .filter(copies -> copies.stream().map(entry -> entry.copy().gfid()).distinct().count() > 1)
-        .map(
-            copies ->
-                found(directory, types(copies).size() > 1 ? Conflict.TYPE : Conflict.GFID, copies))
+        .map(copies ->
+            found(directory, types(copies).size() > 1 ? Conflict.TYPE : Conflict.GFID, copies))
         .toList();
   }
 
@@ -119,10 +115,9 @@ record SplitBrainFinder(List<Report> reports) {
     List<SplitBrainList.Version> versions =
         copies.stream()
             .filter(file -> !file.report().arbiter())
-            .map(
-                file ->
-                    new SplitBrainList.Version(
-                        file.report().brick().node(), file.copy().gfid(), file.copy().attributes()))
+            .map(file ->
+                new SplitBrainList.Version(
+                    file.report().brick().node(), file.copy().gfid(), file.copy().attributes()))
             .toList();
     return new Found(
         gfid, new SplitBrainList.File(copies.getFirst().copy().path(), conflict, versions));

@@ -81,9 +81,8 @@ public record SplitBrainService(ApiContext context) {
         kept.add(new SplitBrainResolution.Kept(file.path(), version.get()));
         file.versions().stream()
             .filter(other -> !other.equals(version.get()))
-            .forEach(
-                other ->
-                    bytesToSave.merge(other.node(), other.attributes().sizeBytes(), Long::sum));
+            .forEach(other ->
+                bytesToSave.merge(other.node(), other.attributes().sizeBytes(), Long::sum));
       }
     }
     if (choices.isEmpty()) {
@@ -185,9 +184,8 @@ public record SplitBrainService(ApiContext context) {
         new SplitBrainFinder(indexes)
             .files().stream()
                 .gather(Gatherers.windowFixed(BrickFileReport.MAX_FILES))
-                .flatMap(
-                    batch ->
-                        new SplitBrainFinder(read(input, volume, batch)).withoutSource().stream())
+                .flatMap(batch ->
+                    new SplitBrainFinder(read(input, volume, batch)).withoutSource().stream())
                 .toList();
     List<Report> reports =
         files.isEmpty()
@@ -255,12 +253,11 @@ public record SplitBrainService(ApiContext context) {
             file.versions().stream()
                 .filter(version -> request.node().equals(Optional.of(version.node())))
                 .findFirst()
-                .or(
-                    () ->
-                        skip(
-                            file,
-                            request.node().orElseThrow() + " has no version of it",
-                            "choose another node"));
+                .or(() ->
+                    skip(
+                        file,
+                        request.node().orElseThrow() + " has no version of it",
+                        "choose another node"));
         case NEWEST ->
             greatest(file, "modification time", Comparator.comparing(Attributes::modified));
         case LARGEST -> greatest(file, "size", Comparator.comparingLong(Attributes::sizeBytes));
@@ -283,10 +280,9 @@ public record SplitBrainService(ApiContext context) {
       boolean tied =
           file.versions().stream()
               .filter(other -> !other.equals(best))
-              .filter(
-                  other ->
-                      file.conflict() == SplitBrainList.Conflict.DATA
-                          || !other.gfid().equals(best.gfid()))
+              .filter(other ->
+                  file.conflict() == SplitBrainList.Conflict.DATA
+                      || !other.gfid().equals(best.gfid()))
               .anyMatch(other -> order.compare(other.attributes(), best.attributes()) == 0);
       return tied
           ? skip(file, "two of its versions have the same " + property, NAME_A_NODE)

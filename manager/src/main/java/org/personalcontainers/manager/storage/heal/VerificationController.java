@@ -120,17 +120,15 @@ public final class VerificationController implements OperationHandler<VerifyCopi
         last.lastStart().filter(time -> !Schedule.isInFuture(time, now)).orElse(now);
     long restarted =
         bootIds.entrySet().stream()
-            .filter(
-                it ->
-                    !it.getValue().equals(last.bootIds().getOrDefault(it.getKey(), it.getValue())))
+            .filter(it ->
+                !it.getValue().equals(last.bootIds().getOrDefault(it.getKey(), it.getValue())))
             .count();
     List<BlockVolumeName> volumes = VerificationService.volumes(context.state().ledger());
     if (volumes.isEmpty()
         || (2 * restarted <= bricks.size() && lastStart.plus(PERIOD).isAfter(now))) {
       if (!last.equals(last.withSchedule(lastStart, bootIds))) {
-        context.changeReadingStore(
-            state ->
-                new Proposal.Accepted(state, writes(record().withSchedule(lastStart, bootIds))));
+        context.changeReadingStore(state ->
+            new Proposal.Accepted(state, writes(record().withSchedule(lastStart, bootIds))));
       }
       dueSince = Optional.empty();
     } else if (dueSince.isEmpty()) {
@@ -138,13 +136,12 @@ public final class VerificationController implements OperationHandler<VerifyCopi
     } else if (dueSince.get().plus(START_DELAY).isBefore(now)
         && context.state().ledger().operations().running(VerifyCopies.class).isEmpty()) {
       VerifyCopies task = new VerifyCopies(volumes);
-      context.changeReadingStore(
-          state ->
-              state.ledger().operations().conflictWith(task.scope()).isPresent()
-                  ? new Proposal.Accepted(state)
-                  : new Proposal.Accepted(
-                      state.withStarted(task, REQUESTER, now),
-                      writes(record().withSchedule(now, bootIds))));
+      context.changeReadingStore(state ->
+          state.ledger().operations().conflictWith(task.scope()).isPresent()
+              ? new Proposal.Accepted(state)
+              : new Proposal.Accepted(
+                  state.withStarted(task, REQUESTER, now),
+                  writes(record().withSchedule(now, bootIds))));
     }
   }
 
@@ -210,12 +207,11 @@ public final class VerificationController implements OperationHandler<VerifyCopi
     VerificationRecord record = record().with(compared, found);
     String differences =
         task.volumes().stream()
-            .flatMap(
-                volume ->
-                    record
-                        .difference(volume)
-                        .map(it -> "volume " + volume + " differs " + it.description())
-                        .stream())
+            .flatMap(volume ->
+                record
+                    .difference(volume)
+                    .map(it -> "volume " + volume + " differs " + it.description())
+                    .stream())
             .collect(Collectors.joining("; "));
     // The record is read again, because a boot can be recorded before this change is committed.
     StateChangeRequest saved =
@@ -253,10 +249,8 @@ public final class VerificationController implements OperationHandler<VerifyCopi
         List<BrickLocation> bricks,
         BlockVolumeName volume) {
       this.volume = volume;
-      bricks.forEach(
-          brick ->
-              spec.node(brick.node())
-                  .ifPresent(node -> agents.put(brick, connector.connect(node))));
+      bricks.forEach(brick ->
+          spec.node(brick.node()).ifPresent(node -> agents.put(brick, connector.connect(node))));
     }
 
     ShardComparison.Verdict compare(int shard, ShardComparison comparison)

@@ -68,25 +68,23 @@ public record VerificationService(ApiContext context) {
         VerificationRecord.DOCUMENT
             .read(context.cluster().documents())
             .difference(volume)
-            .orElseThrow(
-                () ->
-                    ApiException.conflict(
-                        "no difference between the copies of volume \"" + volume + "\" is known",
-                        "to compare them, run: pcctl volume verify " + volume));
+            .orElseThrow(() ->
+                ApiException.conflict(
+                    "no difference between the copies of volume \"" + volume + "\" is known",
+                    "to compare them, run: pcctl volume verify " + volume));
     List<BrickLocation> bricks =
         dataBricks(new VolumeHealService(context).observeOnline(BlockVolumeName.STORE));
     BrickLocation kept =
         bricks.stream()
             .filter(brick -> brick.node().equals(keep))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiException.unprocessable(
-                        keep + " has no copy of volume \"" + volume + "\"",
-                        "choose one of: "
-                            + bricks.stream()
-                                .map(brick -> brick.node().value())
-                                .collect(Collectors.joining(", "))));
+            .orElseThrow(() ->
+                ApiException.unprocessable(
+                    keep + " has no copy of volume \"" + volume + "\"",
+                    "choose one of: "
+                        + bricks.stream()
+                            .map(brick -> brick.node().value())
+                            .collect(Collectors.joining(", "))));
     String saveAs = SplitBrainService.SAVE_NAME.format(context.clock().instant()) + "-" + volume;
     return new OperationService(context)
         .start(

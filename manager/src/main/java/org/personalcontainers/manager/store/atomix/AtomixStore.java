@@ -268,10 +268,8 @@ public final class AtomixStore implements DocumentStore {
         && (!isJoining(member) || confirmLeadership(term) instanceof StoreResult.Committed)
         && System.nanoTime() < deadline);
     return joinResult(member)
-        .orElseGet(
-            () ->
-                new StoreResult.Unknown(
-                    "member " + member + " is admitted but has not joined yet"));
+        .orElseGet(() ->
+            new StoreResult.Unknown("member " + member + " is admitted but has not joined yet"));
   }
 
   /** Avoids a write to every disk each second for a member that cannot connect for days. */

@@ -79,9 +79,8 @@ record ElectionRules(
     return !isDisabled(Rule.SNAPSHOT_COUNTS_AS_LOG)
         && snapshots
             .newest()
-            .filter(
-                snapshot ->
-                    term < snapshot.term() || (term == snapshot.term() && index < snapshot.index()))
+            .filter(snapshot ->
+                term < snapshot.term() || (term == snapshot.term() && index < snapshot.index()))
             .isPresent();
   }
 
@@ -89,13 +88,12 @@ record ElectionRules(
       PollRequest request, Function<RaftRequest, CompletableFuture<RaftResponse>> handler) {
     return handler
         .apply(request)
-        .thenApply(
-            response ->
-                response instanceof PollResponse poll
-                        && (isRecovering()
-                            || isBehindSnapshot(request.lastLogTerm(), request.lastLogIndex()))
-                    ? rejectPoll(poll.term())
-                    : response);
+        .thenApply(response ->
+            response instanceof PollResponse poll
+                    && (isRecovering()
+                        || isBehindSnapshot(request.lastLogTerm(), request.lastLogIndex()))
+                ? rejectPoll(poll.term())
+                : response);
   }
 
   static PollResponse rejectPoll(long term) {
@@ -118,27 +116,25 @@ record ElectionRules(
 
   private VoteRequest withSnapshot(VoteRequest request) {
     return snapshotForEmptyLog(request.lastLogIndex())
-        .map(
-            snapshot ->
-                VoteRequest.builder()
-                    .withTerm(request.term())
-                    .withCandidate(request.candidate())
-                    .withLastLogIndex(snapshot.index())
-                    .withLastLogTerm(snapshot.term())
-                    .build())
+        .map(snapshot ->
+            VoteRequest.builder()
+                .withTerm(request.term())
+                .withCandidate(request.candidate())
+                .withLastLogIndex(snapshot.index())
+                .withLastLogTerm(snapshot.term())
+                .build())
         .orElse(request);
   }
 
   PollRequest withSnapshot(PollRequest request) {
     return snapshotForEmptyLog(request.lastLogIndex())
-        .map(
-            snapshot ->
-                PollRequest.builder()
-                    .withTerm(request.term())
-                    .withCandidate(request.candidate())
-                    .withLastLogIndex(snapshot.index())
-                    .withLastLogTerm(snapshot.term())
-                    .build())
+        .map(snapshot ->
+            PollRequest.builder()
+                .withTerm(request.term())
+                .withCandidate(request.candidate())
+                .withLastLogIndex(snapshot.index())
+                .withLastLogTerm(snapshot.term())
+                .build())
         .orElse(request);
   }
 }

@@ -92,12 +92,11 @@ final class MemberAddressBook {
   private SortedMap<MemberId, MemberAddress> committedAddresses(
       RaftClusterContext cluster, ReplicatedState state) {
     SortedMap<MemberId, MemberAddress> addresses = new TreeMap<>(state.admitted());
-    known.forEach(
-        (member, address) -> {
-          if (cluster.getMember(LocalMembershipService.toAtomix(member)) != null) {
-            addresses.putIfAbsent(member, address);
-          }
-        });
+    known.forEach((member, address) -> {
+      if (cluster.getMember(LocalMembershipService.toAtomix(member)) != null) {
+        addresses.putIfAbsent(member, address);
+      }
+    });
     return addresses;
   }
 }

@@ -121,11 +121,10 @@ final class RaftNode
     server.addRoleChangeListener(this::onRoleChange);
     server.addFailureListener(() -> fatal("the Raft server stopped", new IllegalStateException()));
     raft()
-        .addLeaderElectionListener(
-            leader -> {
-              endStartup(raft().getRole());
-              changes.notifyListeners();
-            });
+        .addLeaderElectionListener(leader -> {
+          endStartup(raft().getRole());
+          changes.notifyListeners();
+        });
     if (!addressBook.others(settings.self()).isEmpty()) {
       raft().setElectionTimeout(settings.timing().startupElectionTimeout());
     }
@@ -189,20 +188,19 @@ final class RaftNode
         .withHeartbeatInterval(settings.timing().heartbeatInterval())
         .withThreadPoolSize(1)
         .withStorage(dataDirectory.storage())
-        .withStateMachineFactory(
-            (raft, executor, ignored) -> {
-              context = raft;
-              StoreStateMachine created =
-                  new StoreStateMachine(
-                      raft,
-                      executor,
-                      dataDirectory.snapshots(),
-                      settings.limits(),
-                      pendingCommits,
-                      this);
-              stateMachine = created;
-              return created;
-            })
+        .withStateMachineFactory((raft, executor, ignored) -> {
+          context = raft;
+          StoreStateMachine created =
+              new StoreStateMachine(
+                  raft,
+                  executor,
+                  dataDirectory.snapshots(),
+                  settings.limits(),
+                  pendingCommits,
+                  this);
+          stateMachine = created;
+          return created;
+        })
         .build();
   }
 
@@ -482,11 +480,10 @@ final class RaftNode
     transport.close();
     CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     try {
-      execute(
-          () -> {
-            lastTask.run();
-            stopped.complete(true);
-          });
+      execute(() -> {
+        lastTask.run();
+        stopped.complete(true);
+      });
       stopped.get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -197,25 +197,23 @@ final class RaftSafetyInterceptor {
 
   private CompletableFuture<RaftResponse> afterFlush(RaftResponse response) {
     CompletableFuture<RaftResponse> flushed = new CompletableFuture<>();
-    onRaftThread(
-        () -> {
-          callbacks.flush();
-          flushed.complete(response);
-        });
+    onRaftThread(() -> {
+      callbacks.flush();
+      flushed.complete(response);
+    });
     return flushed;
   }
 
   /** A failure here is fatal, because the disk contents are unknown after a failed fsync. */
   private void onRaftThread(Runnable task) {
-    callbacks.execute(
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException e) {
-            callbacks.fatal("cannot write the Raft log to disk", e);
-            throw e;
-          }
-        });
+    callbacks.execute(() -> {
+      try {
+        task.run();
+      } catch (RuntimeException e) {
+        callbacks.fatal("cannot write the Raft log to disk", e);
+        throw e;
+      }
+    });
   }
 
   /** Makes a leader or candidate step down before it handles a request with a newer term. */
@@ -227,11 +225,10 @@ final class RaftSafetyInterceptor {
       return handler.apply(request);
     }
     CompletableFuture<Void> steppedDown = new CompletableFuture<>();
-    onRaftThread(
-        () -> {
-          callbacks.stepDown(term);
-          steppedDown.complete(null);
-        });
+    onRaftThread(() -> {
+      callbacks.stepDown(term);
+      steppedDown.complete(null);
+    });
     return steppedDown.thenCompose(done -> handler.apply(request));
   }
 

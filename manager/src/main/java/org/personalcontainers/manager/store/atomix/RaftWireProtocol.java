@@ -75,12 +75,11 @@ final class RaftWireProtocol implements SessionlessProtocol {
     RaftRequest request = SERIALIZER.decode(bytes);
     return interceptor
         .incoming(request, handler)
-        .whenComplete(
-            (response, error) -> {
-              if (error == null) {
-                ackTracker.recordLeaderCommit(request, response);
-              }
-            })
+        .whenComplete((response, error) -> {
+          if (error == null) {
+            ackTracker.recordLeaderCommit(request, response);
+          }
+        })
         .thenApply(SERIALIZER::encode);
   }
 
@@ -112,13 +111,12 @@ final class RaftWireProtocol implements SessionlessProtocol {
             SERIALIZER.encode(request),
             subject.timeout(electionTimeout))
         .<RaftResponse>thenApply(SERIALIZER::decode)
-        .whenComplete(
-            (response, error) -> {
-              if (error == null) {
-                ackTracker.recordAck(LocalMembershipService.fromAtomix(to), request, response);
-                followerTracker.recordResponse(LocalMembershipService.fromAtomix(to), response);
-              }
-            });
+        .whenComplete((response, error) -> {
+          if (error == null) {
+            ackTracker.recordAck(LocalMembershipService.fromAtomix(to), request, response);
+            followerTracker.recordResponse(LocalMembershipService.fromAtomix(to), response);
+          }
+        });
   }
 
   /** Atomix registers only a matching handler for each request type. */

@@ -60,9 +60,8 @@ final class RollbackRecovery {
   synchronized void onCommitted(Position committed) throws IOException {
     boolean caughtUp =
         target
-            .filter(
-                required ->
-                    committed.term() >= required.term() && committed.index() >= required.index())
+            .filter(required ->
+                committed.term() >= required.term() && committed.index() >= required.index())
             .isPresent();
     if (caughtUp) {
       Files.deleteIfExists(file);

@@ -178,11 +178,10 @@ final class StoreStateMachine implements RaftStateMachine {
     snapshots
         .newest()
         .filter(newest -> newest.file().isIntact())
-        .ifPresent(
-            intact -> {
-              snapshots.retainOnly(intact);
-              raft.getLog().compact(intact.index());
-            });
+        .ifPresent(intact -> {
+          snapshots.retainOnly(intact);
+          raft.getLog().compact(intact.index());
+        });
   }
 
   /**

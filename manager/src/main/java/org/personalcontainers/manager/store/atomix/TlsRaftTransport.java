@@ -145,12 +145,11 @@ public final class TlsRaftTransport implements RaftTransport {
     known = Map.copyOf(addresses);
     if (memberRemoved) {
       inbound.forEach(Sockets::closeQuietly);
-      outbound.forEach(
-          (member, existing) -> {
-            if (!known.containsKey(member)) {
-              existing.close();
-            }
-          });
+      outbound.forEach((member, existing) -> {
+        if (!known.containsKey(member)) {
+          existing.close();
+        }
+      });
     }
   }
 

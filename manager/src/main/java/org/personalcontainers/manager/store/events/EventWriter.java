@@ -206,11 +206,10 @@ public final class EventWriter implements AutoCloseable {
       segments =
           documents.values().stream()
               .filter(document -> document.name().value().startsWith(KIND + "/"))
-              .map(
-                  document ->
-                      Optional.ofNullable(cache.get(document.name()))
-                          .filter(cached -> cached.document().equals(document))
-                          .orElseGet(() -> StoredSegment.of(document)))
+              .map(document ->
+                  Optional.ofNullable(cache.get(document.name()))
+                      .filter(cached -> cached.document().equals(document))
+                      .orElseGet(() -> StoredSegment.of(document)))
               .toList();
       return !segments.equals(before);
     }

@@ -22,9 +22,8 @@ public final class BlockStoreEditor {
   public static boolean isNeeded(ClusterState state) {
     return !state.ledger().blocks().volumes().isEmpty()
         || state.stacks().values().stream()
-            .anyMatch(
-                stack ->
-                    stack instanceof DesiredStack.Running run && run.blockVolumes().isPresent());
+            .anyMatch(stack ->
+                stack instanceof DesiredStack.Running run && run.blockVolumes().isPresent());
   }
 
   public static boolean isMissing(ClusterState state) {
@@ -40,14 +39,12 @@ public final class BlockStoreEditor {
   public static String enable(String yaml) {
     return parse(yaml)
         .filter(spec -> spec.storage().blockVolumes().isEmpty() && !spec.storage().hasBlockStore())
-        .map(
-            spec ->
-                Stream.of(yaml, ClusterYaml.print(spec))
-                    .map(text -> NodeYamlEditor.withStorageEntry(text, "block_volumes: true"))
-                    .filter(
-                        text -> parse(text).flatMap(it -> it.storage().blockVolumes()).isPresent())
-                    .findFirst()
-                    .orElse(yaml))
+        .map(spec ->
+            Stream.of(yaml, ClusterYaml.print(spec))
+                .map(text -> NodeYamlEditor.withStorageEntry(text, "block_volumes: true"))
+                .filter(text -> parse(text).flatMap(it -> it.storage().blockVolumes()).isPresent())
+                .findFirst()
+                .orElse(yaml))
         .orElse(yaml);
   }
 
@@ -65,15 +62,13 @@ public final class BlockStoreEditor {
     return parse(yaml)
         .filter(spec -> spec.storage().hasBlockStore())
         .map(state::withSpec)
-        .map(
-            next -> {
-              List<DocumentWrite> writes = new ArrayList<>(change.writes());
-              var entry =
-                  new RevisionList.Entry(
-                      next.ledger().revision(), at, actor, "add the block store");
-              writes.addAll(history.writes(state, entry, yaml));
-              return new Proposal.Accepted(next, writes);
-            });
+        .map(next -> {
+          List<DocumentWrite> writes = new ArrayList<>(change.writes());
+          var entry =
+              new RevisionList.Entry(next.ledger().revision(), at, actor, "add the block store");
+          writes.addAll(history.writes(state, entry, yaml));
+          return new Proposal.Accepted(next, writes);
+        });
   }
 
   private static Optional<ClusterSpec> parse(String yaml) {

@@ -28,11 +28,8 @@ public final class ReplicationYamlEditor {
         ONE_REPLICA
             .matcher(gluster)
             .results()
-            .map(
-                match ->
-                    gluster.substring(0, match.start(1))
-                        + replicas
-                        + gluster.substring(match.end(1)));
+            .map(match ->
+                gluster.substring(0, match.start(1)) + replicas + gluster.substring(match.end(1)));
     return Stream.concat(Stream.of(gluster), counts)
         .filter(text -> isReplicated(text, volume))
         .findFirst()

@@ -29,12 +29,11 @@ public record SecretRepository(SortedMap<DocumentName, StoredDocument> documents
     SortedMap<SecretName, StoredSecret> all = new TreeMap<>();
     documents
         .tailMap(new DocumentName(SecretRecord.KIND))
-        .forEach(
-            (name, document) -> {
-              if (name.value().startsWith(PREFIX)) {
-                all.put(new SecretName(name.value().substring(PREFIX.length())), load(document));
-              }
-            });
+        .forEach((name, document) -> {
+          if (name.value().startsWith(PREFIX)) {
+            all.put(new SecretName(name.value().substring(PREFIX.length())), load(document));
+          }
+        });
     return all;
   }
 

@@ -130,11 +130,10 @@ public final class CertificateController implements AutoCloseable {
     SortedMap<StackName, DesiredStack> stacks = input.stacks();
     FallbackRevisions fallbacks = FallbackRevisions.of(input);
     Optional<NameCache> cached =
-        nameCache.filter(
-            last ->
-                last.stacks().equals(stacks)
-                    && last.fallbacks().equals(fallbacks)
-                    && last.ingress().equals(ingress));
+        nameCache.filter(last ->
+            last.stacks().equals(stacks)
+                && last.fallbacks().equals(fallbacks)
+                && last.ingress().equals(ingress));
     if (cached.isPresent()) {
       return cached.get().names();
     }

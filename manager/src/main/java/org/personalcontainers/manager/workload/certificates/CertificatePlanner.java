@@ -55,14 +55,13 @@ final class CertificatePlanner {
         certificateRepository.certificates();
     Set<CertificateDomain> allowed = withinLimit(required, orders, certificates);
     List<Action> actions = new ArrayList<>();
-    orders.forEach(
-        (name, order) -> {
-          if (!required.contains(name)) {
-            actions.add(new Action.DropOrder(name));
-          } else if (order.isDue(now)) {
-            actions.add(nextAction(name, order, allowed));
-          }
-        });
+    orders.forEach((name, order) -> {
+      if (!required.contains(name)) {
+        actions.add(new Action.DropOrder(name));
+      } else if (order.isDue(now)) {
+        actions.add(nextAction(name, order, allowed));
+      }
+    });
     required.stream()
         .filter(name -> !orders.containsKey(name))
         .filter(name -> isDue(now, name, Optional.ofNullable(certificates.get(name))))
@@ -169,10 +168,9 @@ final class CertificatePlanner {
   private static boolean isDue(
       Instant now, CertificateDomain name, Optional<CertificateRecord> record) {
     return record
-        .map(
-            existing ->
-                !now.isBefore(
-                    CertificateSchedule.renewal(name, existing.notBefore(), existing.notAfter())))
+        .map(existing ->
+            !now.isBefore(
+                CertificateSchedule.renewal(name, existing.notBefore(), existing.notAfter())))
         .orElse(true);
   }
 }

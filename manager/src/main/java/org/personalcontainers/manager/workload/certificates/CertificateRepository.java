@@ -94,12 +94,11 @@ public record CertificateRepository(SortedMap<DocumentName, StoredDocument> docu
   public CertificateBundle bundle() {
     SortedMap<CertificateDomain, CertificateRecord> certificates = certificates();
     SortedMap<CertificateDomain, TlsCertificate> installed = new TreeMap<>();
-    certificates.forEach(
-        (name, record) -> {
-          if (!isSupersededByWildcard(name, record, certificates)) {
-            installed.put(name, record.certificate());
-          }
-        });
+    certificates.forEach((name, record) -> {
+      if (!isSupersededByWildcard(name, record, certificates)) {
+        installed.put(name, record.certificate());
+      }
+    });
     SortedMap<ChallengeToken, String> challengeResponses = new TreeMap<>();
     for (AcmeOrderRecord order : orders().values()) {
       order

@@ -33,12 +33,11 @@ public record CertificateView(
     names.addAll(orders.keySet());
     return new CertificateList(
         names.stream()
-            .map(
-                name ->
-                    of(
-                        name,
-                        Optional.ofNullable(certificates.get(name)),
-                        Optional.ofNullable(orders.get(name))))
+            .map(name ->
+                of(
+                    name,
+                    Optional.ofNullable(certificates.get(name)),
+                    Optional.ofNullable(orders.get(name))))
             .toList(),
         input.spec().ingress().email().isPresent());
   }
@@ -58,9 +57,8 @@ public record CertificateView(
       CertificateDomain name, Optional<CertificateRecord> record, Optional<AcmeOrderRecord> order) {
     return order.isPresent() || !required.contains(name)
         ? Optional.empty()
-        : record.map(
-            existing ->
-                CertificateSchedule.renewal(name, existing.notBefore(), existing.notAfter()));
+        : record.map(existing ->
+            CertificateSchedule.renewal(name, existing.notBefore(), existing.notAfter()));
   }
 
   private State state(

@@ -22,13 +22,12 @@ record CertificateWriter(DocumentStore store, ClusterStateUpdater stateUpdater) 
    */
   void commit(List<DocumentWrite> writes) throws InterruptedException {
     CommitResult result =
-        stateUpdater.change(
-            before -> {
-              CertificateRepository current = repository();
-              return current.isCurrent(writes)
-                  ? new Proposal.Accepted(current.after(writes).withBundleHash(before), writes)
-                  : new Proposal.Rejected("the order was changed concurrently");
-            });
+        stateUpdater.change(before -> {
+          CertificateRepository current = repository();
+          return current.isCurrent(writes)
+              ? new Proposal.Accepted(current.after(writes).withBundleHash(before), writes)
+              : new Proposal.Rejected("the order was changed concurrently");
+        });
     switch (result) {
       case CommitResult.Committed done -> {}
       case CommitResult.Rejected(String reason, _) ->

@@ -29,22 +29,20 @@ record ChallengeSelector(IngressSpec ingress, StoredDnsCredentials credentials) 
     return ingress
         .dns()
         .flatMap(dns -> dns.zoneOf(name.domain()).map(zone -> inZone(zone, dns.zone(zone))))
-        .orElseGet(
-            () ->
-                new Selection.Blocked(
-                    "the DNS challenge for %s needs a DNS zone; add the zone that contains %s to ingress.zones in cluster.yml"
-                        .formatted(name, name.domain())));
+        .orElseGet(() ->
+            new Selection.Blocked(
+                "the DNS challenge for %s needs a DNS zone; add the zone that contains %s to ingress.zones in cluster.yml"
+                    .formatted(name, name.domain())));
   }
 
   private Selection inZone(DomainName zone, DnsZone config) {
     return credentials
         .find(config.secret())
         .map(secret -> withSecret(zone, config, secret))
-        .orElseGet(
-            () ->
-                new Selection.Blocked(
-                    "secret \"%s\" not found; to create it, run: pcctl secret set %s"
-                        .formatted(config.secret(), config.secret())));
+        .orElseGet(() ->
+            new Selection.Blocked(
+                "secret \"%s\" not found; to create it, run: pcctl secret set %s"
+                    .formatted(config.secret(), config.secret())));
   }
 
   private static Selection withSecret(DomainName zone, DnsZone config, String secret) {

@@ -116,16 +116,15 @@ public final class DynamicDnsController {
             .ingress()
             .dynamicDns()
             .filter(spec -> spec.enabled() && !state.spec().isPaused())
-            .map(
-                spec ->
-                    lookUp(spec.lookup().isEmpty() ? DEFAULT_LOOKUP : spec.lookup())
-                        .map(address -> update(state.planningInput(input), spec, address))
-                        .orElse(
-                            new DynamicDnsStatus(
-                                last.address(),
-                                last.names(),
-                                List.of(
-                                    "the lookup services do not respond, or do not agree on a public IPv4 address"))))
+            .map(spec ->
+                lookUp(spec.lookup().isEmpty() ? DEFAULT_LOOKUP : spec.lookup())
+                    .map(address -> update(state.planningInput(input), spec, address))
+                    .orElse(
+                        new DynamicDnsStatus(
+                            last.address(),
+                            last.names(),
+                            List.of(
+                                "the lookup services do not respond, or do not agree on a public IPv4 address"))))
             .orElse(DynamicDnsStatus.OFF);
     STATUS.write(context.cluster().documents(), next).ifPresent(context::write);
     if (next.address().isPresent() && !next.address().equals(last.address())) {
@@ -182,16 +181,15 @@ public final class DynamicDnsController {
       }
     }
     spec.urlSecret()
-        .ifPresent(
-            name ->
-                results.add(
-                    send(
-                        name,
-                        address,
-                        secret ->
-                            AlertUrl.parse(secret.strip().replace("{address}", address.value()))
-                                .orElseThrow(() -> new IllegalArgumentException("it is not a URL")),
-                        DynamicDnsController::requestUpdate)));
+        .ifPresent(name ->
+            results.add(
+                send(
+                    name,
+                    address,
+                    secret ->
+                        AlertUrl.parse(secret.strip().replace("{address}", address.value()))
+                            .orElseThrow(() -> new IllegalArgumentException("it is not a URL")),
+                    DynamicDnsController::requestUpdate)));
     SortedMap<DomainName, DnsRecordState> states = new TreeMap<>();
     results.forEach(result -> states.putAll(result.names()));
     return new DynamicDnsStatus(

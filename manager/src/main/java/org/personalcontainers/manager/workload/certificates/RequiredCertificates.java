@@ -94,12 +94,11 @@ public final class RequiredCertificates {
     List<RenderedStack> running = new ArrayList<>();
     input
         .stacks()
-        .forEach(
-            (name, desired) -> {
-              if (desired instanceof DesiredStack.Running run) {
-                stackRepository.rendered(name, run.content()).ifPresent(running::add);
-              }
-            });
+        .forEach((name, desired) -> {
+          if (desired instanceof DesiredStack.Running run) {
+            stackRepository.rendered(name, run.content()).ifPresent(running::add);
+          }
+        });
     for (var revision : FallbackRevisions.of(input).revisions(stackRepository).values()) {
       running.add(revision.stack());
     }

@@ -16,9 +16,8 @@ record WildcardCoverage(IngressSpec ingress, CertificateRepository repository, I
     List<CertificateDomain> reliable =
         names.stream().filter(CertificateDomain::isWildcard).filter(this::isReliable).toList();
     SortedSet<CertificateDomain> uncovered = new TreeSet<>(names);
-    uncovered.removeIf(
-        name ->
-            !name.isWildcard() && reliable.stream().anyMatch(wildcard -> wildcard.covers(name)));
+    uncovered.removeIf(name ->
+        !name.isWildcard() && reliable.stream().anyMatch(wildcard -> wildcard.covers(name)));
     return Collections.unmodifiableSortedSet(uncovered);
   }
 
@@ -30,10 +29,8 @@ record WildcardCoverage(IngressSpec ingress, CertificateRepository repository, I
     return isInZone(wildcard)
         && Optional.ofNullable(repository.certificates().get(wildcard))
             .filter(this::isUsable)
-            .map(
-                record ->
-                    now.isBefore(
-                        CertificateSchedule.overdue(record.notBefore(), record.notAfter())))
+            .map(record ->
+                now.isBefore(CertificateSchedule.overdue(record.notBefore(), record.notAfter())))
             .orElseGet(() -> isOrderHealthy(wildcard));
   }
 

@@ -73,10 +73,9 @@ public record FixedAddressCheck(ClusterSpec spec, PlanningInput input) {
   /** Matches KEY=VALUE, or any value if the label is KEY= alone. */
   private static boolean hasLabel(NodeSpec node, String label) {
     return node.labels().entrySet().stream()
-        .anyMatch(
-            own ->
-                label.equals(own.getKey() + "=")
-                    || label.equalsIgnoreCase(own.getKey() + "=" + own.getValue()));
+        .anyMatch(own ->
+            label.equals(own.getKey() + "=")
+                || label.equalsIgnoreCase(own.getKey() + "=" + own.getValue()));
   }
 
   private String labelRemedy(List<String> labels) {

@@ -45,20 +45,16 @@ public final class HostAccessCheck {
 
   /** Refuses an address that the cluster already uses. It contacts no agent. */
   public void requireUnusedAddresses() {
-    services.forEach(
-        (service, access) ->
-            access
-                .lanAddress()
-                .ifPresent(
-                    address -> {
-                      Optional<String> user = userOf(address, service);
-                      if (user.isPresent()) {
-                        throw refusal(
-                            service,
-                            address + " is already used by " + user.get(),
-                            FloatingAddress.REMEDY);
-                      }
-                    }));
+    services.forEach((service, access) ->
+        access
+            .lanAddress()
+            .ifPresent(address -> {
+              Optional<String> user = userOf(address, service);
+              if (user.isPresent()) {
+                throw refusal(
+                    service, address + " is already used by " + user.get(), FloatingAddress.REMEDY);
+              }
+            }));
   }
 
   private Optional<String> userOf(IpAddress address, ServiceName service) {
@@ -77,10 +73,9 @@ public final class HostAccessCheck {
                 .filter(other -> !other.equals(service))
                 .map(other -> "service " + other),
             context.state().stacks().keySet().stream()
-                .filter(
-                    other ->
-                        !other.equals(stack)
-                            && usersIn(placement.desired(other), address).findAny().isPresent())
+                .filter(other ->
+                    !other.equals(stack)
+                        && usersIn(placement.desired(other), address).findAny().isPresent())
                 .map(other -> "stack " + other))
         .flatMap(users -> users)
         .findFirst();
@@ -98,24 +93,23 @@ public final class HostAccessCheck {
    */
   public List<String> checkNodes() {
     List<String> warnings = new ArrayList<>();
-    services.forEach(
-        (service, access) -> {
-          HostAccessPlacement placement = placement();
-          access.lanAddress().ifPresent(address -> checkLan(placement, service, address, warnings));
-          for (HostAccess.Device device : access.devices()) {
-            if (spec.nodes().keySet().stream()
-                .flatMap(node -> placement.status(node).stream())
-                .noneMatch(status -> status.has(device.source()))) {
-              warnings.add(
-                  "service %s cannot start until a node has device %s; to list the devices, run: pcctl node show NODE"
-                      .formatted(service, device.source()));
-            } else if (device.source().value().matches("/dev/tty(USB|ACM)\\d+")) {
-              warnings.add(
-                  "service %s: %s can be another device after a reboot or on another node; use its name under /dev/serial/by-id"
-                      .formatted(service, device.source()));
-            }
-          }
-        });
+    services.forEach((service, access) -> {
+      HostAccessPlacement placement = placement();
+      access.lanAddress().ifPresent(address -> checkLan(placement, service, address, warnings));
+      for (HostAccess.Device device : access.devices()) {
+        if (spec.nodes().keySet().stream()
+            .flatMap(node -> placement.status(node).stream())
+            .noneMatch(status -> status.has(device.source()))) {
+          warnings.add(
+              "service %s cannot start until a node has device %s; to list the devices, run: pcctl node show NODE"
+                  .formatted(service, device.source()));
+        } else if (device.source().value().matches("/dev/tty(USB|ACM)\\d+")) {
+          warnings.add(
+              "service %s: %s can be another device after a reboot or on another node; use its name under /dev/serial/by-id"
+                  .formatted(service, device.source()));
+        }
+      }
+    });
     return warnings;
   }
 
@@ -134,11 +128,10 @@ public final class HostAccessCheck {
             node
                 + placement
                     .status(node)
-                    .map(
-                        status ->
-                            status.lans().stream().anyMatch(lan -> lan.subnet().contains(address))
-                                ? " is on Wi-Fi, where a container cannot have its own address"
-                                : " is not in the LAN of " + address)
+                    .map(status ->
+                        status.lans().stream().anyMatch(lan -> lan.subnet().contains(address))
+                            ? " is on Wi-Fi, where a container cannot have its own address"
+                            : " is not in the LAN of " + address)
                     .orElse(" does not report its interfaces"));
       }
     }
@@ -182,14 +175,13 @@ public final class HostAccessCheck {
         .status(node)
         .flatMap(status -> status.wiredLanOf(address))
         .map(lan -> new FloatingAddress(address, lan.source(), new TreeSet<>(), false))
-        .flatMap(
-            request ->
-                context
-                    .agents()
-                    .trySend(
-                        spec.node(node).orElseThrow(),
-                        AgentEndpoints.CHECK_VIP.call(request),
-                        AgentConnector.TIMEOUT));
+        .flatMap(request ->
+            context
+                .agents()
+                .trySend(
+                    spec.node(node).orElseThrow(),
+                    AgentEndpoints.CHECK_VIP.call(request),
+                    AgentConnector.TIMEOUT));
   }
 
   private static ApiException refusal(ServiceName service, String problem, String remedy) {

@@ -70,9 +70,8 @@ record HostPathPlacement(VolumePlacement placement, StackName stack, List<Volume
     // Without the path, a task fails on any node, and the warning says where to create it.
     return found.entrySet().stream()
         .sorted(
-            Comparator.comparing(
-                    (Map.Entry<NodeName, DirectorySpace> node) ->
-                        !node.getValue().exists().orElse(true))
+            Comparator.comparing((Map.Entry<NodeName, DirectorySpace> node) ->
+                    !node.getValue().exists().orElse(true))
                 .thenComparingLong(node -> -node.getValue().usedBytes())
                 .thenComparing(Map.Entry::getKey))
         .map(Map.Entry::getKey)
@@ -98,18 +97,13 @@ record HostPathPlacement(VolumePlacement placement, StackName stack, List<Volume
   Stream<String> leftBehind(ComposeFile file) {
     StorageChoices choices = StorageChoices.of(file.values());
     return previous.stream()
-        .flatMap(
-            old ->
-                old.directory().stream()
-                    .filter(
-                        path ->
-                            choices.find(path.value()).isPresent()
-                                && !choices.isExternal(path.value()))
-                    .map(
-                        path ->
-                            "%1$s:%2$s now starts without the files in %3$s; to add them, stop the stack, and run on their node: pcctl stack cp %4$s %3$s/. %1$s:%2$s"
-                                .formatted(
-                                    old.service().name(), old.mount().target(), path, stack)));
+        .flatMap(old ->
+            old.directory().stream()
+                .filter(path ->
+                    choices.find(path.value()).isPresent() && !choices.isExternal(path.value()))
+                .map(path ->
+                    "%1$s:%2$s now starts without the files in %3$s; to add them, stop the stack, and run on their node: pcctl stack cp %4$s %3$s/. %1$s:%2$s"
+                        .formatted(old.service().name(), old.mount().target(), path, stack)));
   }
 
   static String warning(VolumeMount mount, NodeName node) {

@@ -49,12 +49,11 @@ public record InternalIngressCheck(IngressSpec ingress) {
     }
     return names.stream()
         .filter(host -> ingress.email().isPresent() && !ingress.canCertifyInternal(host.domain()))
-        .map(
-            host ->
-                "no certificate is ordered for the internal name "
-                    + host
-                    + " because it is in no DNS zone; to get one, add ingress.zones or set"
-                    + " ingress.internal.challenge to http with: pcctl cluster edit")
+        .map(host ->
+            "no certificate is ordered for the internal name "
+                + host
+                + " because it is in no DNS zone; to get one, add ingress.zones or set"
+                + " ingress.internal.challenge to http with: pcctl cluster edit")
         .toList();
   }
 
@@ -66,10 +65,9 @@ public record InternalIngressCheck(IngressSpec ingress) {
   public void checkPorts(StackRepository repository, SortedMap<StackName, DesiredStack> desired) {
     repository
         .running(desired)
-        .forEach(
-            (name, revision) ->
-                RenderedServices.parse(revision.stack().compose())
-                    .ifPresent(services -> checkPort(name, services.file())));
+        .forEach((name, revision) ->
+            RenderedServices.parse(revision.stack().compose())
+                .ifPresent(services -> checkPort(name, services.file())));
   }
 
   /** Docker would take the port over on every address. */
@@ -118,10 +116,8 @@ public record InternalIngressCheck(IngressSpec ingress) {
         LoginCheck.obstacle(input.spec(), input.stacks())
             .filter(_ -> LoginLabels.isUsed(revision.stack()));
     if (noLogin.isPresent()) {
-      return noLogin.map(
-          it ->
-              new Mismatch(
-                  name, false, "no user can open it, because " + it.message(), it.remedy()));
+      return noLogin.map(it ->
+          new Mismatch(name, false, "no user can open it, because " + it.message(), it.remedy()));
     }
     if (revision.hasOutdatedVariables(input.spec(), input.stacks(), name)) {
       String source = StackCatalogue.contains(revision.file()) ? revision.file() : "FILE";

@@ -53,11 +53,10 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
   private static boolean isOnSharedNetwork(StackRevision revision) {
     return revision.stack().compose().contains(IngressNetworks.SHARED)
         && ComposeYaml.parse(revision.stack())
-            .filter(
-                file ->
-                    file.services().values().stream()
-                        .anyMatch(
-                            service -> NetworkAttachments.isOnSharedIngressNetwork(file, service)))
+            .filter(file ->
+                file.services().values().stream()
+                    .anyMatch(
+                        service -> NetworkAttachments.isOnSharedIngressNetwork(file, service)))
             .isPresent();
   }
 }

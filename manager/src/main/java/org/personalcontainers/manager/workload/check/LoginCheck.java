@@ -73,14 +73,12 @@ public record LoginCheck(ClusterState state, StackName name) {
     }
     ComposeFile file = revision.renderedServices().file();
     List<String> warnings = new ArrayList<>();
-    services.forEach(
-        service ->
-            bypasses(file, service)
-                .forEach(
-                    way ->
-                        warnings.add(
-                            "service %s can be reached without the login %s"
-                                .formatted(service.name(), way))));
+    services.forEach(service ->
+        bypasses(file, service)
+            .forEach(way ->
+                warnings.add(
+                    "service %s can be reached without the login %s"
+                        .formatted(service.name(), way))));
     if (requested.equals(AccessChange.NONE)) {
       warnings.add("the login stays on, because the file has the label " + LoginLabels.LABEL);
     }
@@ -97,9 +95,8 @@ public record LoginCheck(ClusterState state, StackName name) {
     SortedMap<String, String> labels = service.metadata().deployLabels();
     LoginLabels.route(name, labels)
         .exempt()
-        .forEach(
-            path ->
-                ways.add("at " + path.value() + " and below; the app must protect that itself"));
+        .forEach(path ->
+            ways.add("at " + path.value() + " and below; the app must protect that itself"));
     service
         .resources()
         .ports()
@@ -125,21 +122,18 @@ public record LoginCheck(ClusterState state, StackName name) {
     return externals.stream()
         .map(ExternalReferences.Reference::resource)
         .filter(it -> it.kind() == ExternalResource.Kind.NETWORK)
-        .flatMap(
-            network ->
-                ComposePrivileges.providerOf(network.name())
-                    .filter(
-                        other ->
-                            state.stacks().get(other) instanceof DesiredStack.Running run
-                                && repository
-                                    .rendered(other, run.content())
-                                    .filter(LoginLabels::isUsed)
-                                    .isPresent())
-                    .map(
-                        other ->
-                            "on network %s, this stack can reach stack %s without its login"
-                                .formatted(network.name(), other))
-                    .stream())
+        .flatMap(network ->
+            ComposePrivileges.providerOf(network.name())
+                .filter(other ->
+                    state.stacks().get(other) instanceof DesiredStack.Running run
+                        && repository
+                            .rendered(other, run.content())
+                            .filter(LoginLabels::isUsed)
+                            .isPresent())
+                .map(other ->
+                    "on network %s, this stack can reach stack %s without its login"
+                        .formatted(network.name(), other))
+                .stream())
         .toList();
   }
 

@@ -37,13 +37,12 @@ public final class PublishedPortCheck {
     List<String> problems = new ArrayList<>();
     others
         .get()
-        .forEach(
-            (other, rendered) -> {
-              List<ServicePort> used = ports(rendered);
-              added.stream()
-                  .filter(port -> used.stream().anyMatch(it -> overlap(it, port)))
-                  .forEach(port -> problems.add(describe(port, other)));
-            });
+        .forEach((other, rendered) -> {
+          List<ServicePort> used = ports(rendered);
+          added.stream()
+              .filter(port -> used.stream().anyMatch(it -> overlap(it, port)))
+              .forEach(port -> problems.add(describe(port, other)));
+        });
     if (!problems.isEmpty()) {
       throw ApiException.invalidStack(
           problems,

@@ -34,13 +34,11 @@ public record RetainedDataWarnings(ClusterSpec spec) {
     TreeSet<String> paths = new TreeSet<>();
     file.services().values().stream()
         .flatMap(service -> service.resources().mounts().stream())
-        .forEach(
-            mount -> {
-              if (mount instanceof ServiceMount.HostBind(String source, var _)
-                  && isShared(source)) {
-                paths.add(source);
-              }
-            });
+        .forEach(mount -> {
+          if (mount instanceof ServiceMount.HostBind(String source, var _) && isShared(source)) {
+            paths.add(source);
+          }
+        });
     return paths;
   }
 

@@ -86,12 +86,11 @@ public record ShareCheck(ClusterSpec spec) {
   public static List<StackName> stacksUsing(ApiContext context, ShareName share) {
     StackRepository repository = StackRepository.of(context);
     return context.state().stacks().entrySet().stream()
-        .filter(
-            stack ->
-                StackStateLookup.content(stack.getValue())
-                    .flatMap(content -> repository.current(stack.getKey(), content))
-                    .filter(revision -> revision.stack().compose().contains(share.constraint()))
-                    .isPresent())
+        .filter(stack ->
+            StackStateLookup.content(stack.getValue())
+                .flatMap(content -> repository.current(stack.getKey(), content))
+                .filter(revision -> revision.stack().compose().contains(share.constraint()))
+                .isPresent())
         .map(Map.Entry::getKey)
         .toList();
   }

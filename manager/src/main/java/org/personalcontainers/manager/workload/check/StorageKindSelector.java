@@ -75,11 +75,10 @@ final class StorageKindSelector {
         StorageKind kind =
             existingKind(mount)
                 .map(existing -> keep(mount, group, existing))
-                .orElseGet(
-                    () ->
-                        mount.directory().isPresent()
-                            ? forDirectory(mount, group, withoutContent)
-                            : forVolume(mount, group));
+                .orElseGet(() ->
+                    mount.directory().isPresent()
+                        ? forDirectory(mount, group, withoutContent)
+                        : forVolume(mount, group));
         if (kind != StorageKind.SHARED
             && group.mounts().stream()
                 .anyMatch(other -> !other.directory().equals(mount.directory()))) {
@@ -150,15 +149,12 @@ final class StorageKindSelector {
     HostPath directory = new HostPath("/services/" + stack);
     return mount
         .requested()
-        .or(
-            () ->
-                StorageChoices.of(file.values()).bindKinds().entrySet().stream()
-                    .filter(
-                        it ->
-                            VolumeMount.nameOf(stack, it.getKey().within(directory))
-                                .equals(mount.volume()))
-                    .map(Map.Entry::getValue)
-                    .findFirst());
+        .or(() ->
+            StorageChoices.of(file.values()).bindKinds().entrySet().stream()
+                .filter(it ->
+                    VolumeMount.nameOf(stack, it.getKey().within(directory)).equals(mount.volume()))
+                .map(Map.Entry::getValue)
+                .findFirst());
   }
 
   /** An app that writes to a new directory most likely keeps a database there. */
@@ -180,15 +176,13 @@ final class StorageKindSelector {
             .filter(_ -> mounts.stream().anyMatch(mount::isNestedWith))
             .or(() -> clusterObstacle().filter(_ -> wanted == StorageKind.BLOCK))
             .or(() -> fileObstacle(mount, group))
-            .or(
-                () ->
-                    Optional.of(
-                            "it may have files; to move them after this deployment, run: pcctl volume move %s --to %s"
-                                .formatted(mount.volume(), wanted.keyword()))
-                        .filter(
-                            _ ->
-                                !withoutContent.contains(directory)
-                                    || !placement.isAbsent().test(directory)));
+            .or(() ->
+                Optional.of(
+                        "it may have files; to move them after this deployment, run: pcctl volume move %s --to %s"
+                            .formatted(mount.volume(), wanted.keyword()))
+                    .filter(_ ->
+                        !withoutContent.contains(directory)
+                            || !placement.isAbsent().test(directory)));
     obstacle
         .filter(_ -> requested.isPresent())
         .ifPresent(
@@ -214,10 +208,9 @@ final class StorageKindSelector {
     // A node that is not in the swarm has run none of its tasks.
     Optional<NodeName> unchecked =
         input.spec().nodes().keySet().stream()
-            .filter(
-                node ->
-                    !found.containsKey(node)
-                        && (input.swarm().isEmpty() || input.member(node).isPresent()))
+            .filter(node ->
+                !found.containsKey(node)
+                    && (input.swarm().isEmpty() || input.member(node).isPresent()))
             .findFirst();
     if (unchecked.isEmpty()) {
       return wanted;
@@ -244,11 +237,10 @@ final class StorageKindSelector {
             "volume %s cannot be a block volume: %s".formatted(mount.volume(), inFile.get()),
             "set x-storage: shared for one directory on all nodes, or local for one volume on each");
       }
-      inCluster.ifPresent(
-          reason ->
-              warnings.add(
-                  "volume %s is local instead of a block volume, because %s"
-                      .formatted(mount.volume(), reason)));
+      inCluster.ifPresent(reason ->
+          warnings.add(
+              "volume %s is local instead of a block volume, because %s"
+                  .formatted(mount.volume(), reason)));
     }
     return inFile.isEmpty() && inCluster.isEmpty();
   }

@@ -74,24 +74,21 @@ public record TraefikNameCheck(
     SortedMap<StackName, RenderedStack> others = new TreeMap<>();
     state
         .stacks()
-        .forEach(
-            (other, desired) -> {
-              if (!other.equals(stack) && desired instanceof DesiredStack.Running run) {
-                repository
-                    .rendered(other, run.content())
-                    .ifPresent(rendered -> others.put(other, rendered));
-              }
-            });
+        .forEach((other, desired) -> {
+          if (!other.equals(stack) && desired instanceof DesiredStack.Running run) {
+            repository
+                .rendered(other, run.content())
+                .ifPresent(rendered -> others.put(other, rendered));
+          }
+        });
     return others;
   }
 
   private static ApiException conflictError(
       SortedMap<StackName, List<String>> conflicts, String suggestion) {
     List<String> problems = new ArrayList<>();
-    conflicts.forEach(
-        (other, names) ->
-            names.forEach(
-                name -> problems.add(name + " is already used by stack \"" + other + "\"")));
+    conflicts.forEach((other, names) ->
+        names.forEach(name -> problems.add(name + " is already used by stack \"" + other + "\"")));
     return ApiException.invalidStack(
         problems,
         "Traefik names must differ from those of stack \""
@@ -125,9 +122,8 @@ public record TraefikNameCheck(
     SortedMap<String, SortedSet<String>> otherNames = labelsByName(other);
     return ownNames.keySet().stream()
         .filter(otherNames::containsKey)
-        .filter(
-            name ->
-                !isMiddleware(name) || !Objects.equals(ownNames.get(name), otherNames.get(name)))
+        .filter(name ->
+            !isMiddleware(name) || !Objects.equals(ownNames.get(name), otherNames.get(name)))
         .toList();
   }
 
@@ -208,12 +204,11 @@ public record TraefikNameCheck(
     }
 
     private void checkUnused(Router router) {
-      others.forEach(
-          (other, rendered) -> {
-            if (conflicts(rendered, router)) {
-              throw conflictError(other, router);
-            }
-          });
+      others.forEach((other, rendered) -> {
+        if (conflicts(rendered, router)) {
+          throw conflictError(other, router);
+        }
+      });
     }
 
     private static ApiException conflictError(StackName other, Router router) {

@@ -171,17 +171,14 @@ public record VolumePlacement(
       StackName stack, ComposeFile file, HostPathPlacement paths, List<String> warnings) {
     Predicate<VolumeMount> pinsToPath = paths.pinned(file)::contains;
     List<VolumeMount> mounts = new ArrayList<>(VolumeMount.all(file, stack));
-    mounts.removeIf(
-        mount ->
-            mount.kind() != StorageKind.BLOCK
-                && !NamedVolumes.needsPin(file, mount)
-                && !pinsToPath.test(mount));
+    mounts.removeIf(mount ->
+        mount.kind() != StorageKind.BLOCK
+            && !NamedVolumes.needsPin(file, mount)
+            && !pinsToPath.test(mount));
     boolean allRecorded =
         mounts.stream()
-            .allMatch(
-                mount ->
-                    mount.kind() != StorageKind.LOCAL
-                        || recorded(stack, mount.volume()).isPresent());
+            .allMatch(mount ->
+                mount.kind() != StorageKind.LOCAL || recorded(stack, mount.volume()).isPresent());
     SortedMap<NodeName, DockerVolumes> found =
         allRecorded ? Collections.emptySortedMap() : existing.get();
     mounts.removeIf(mount -> mount.kind() == StorageKind.LOCAL && hasDriver(found, mount.volume()));
@@ -265,10 +262,9 @@ public record VolumePlacement(
   private static Stream<NodeName> holders(
       SortedMap<NodeName, DockerVolumes> found, String name, boolean inUse) {
     return found.entrySet().stream()
-        .filter(
-            node ->
-                node.getValue().volumes().stream()
-                    .anyMatch(volume -> volume.name().equals(name) && volume.inUse() == inUse))
+        .filter(node ->
+            node.getValue().volumes().stream()
+                .anyMatch(volume -> volume.name().equals(name) && volume.inUse() == inUse))
         .map(Map.Entry::getKey);
   }
 
@@ -279,19 +275,17 @@ public record VolumePlacement(
     return withData.stream()
         .filter(node -> allowed.stream().anyMatch(member -> member.hostname().equals(node)))
         .findFirst()
-        .or(
-            () ->
-                allowed.stream()
-                    .filter(member -> allowed.size() == 1 || constraints.areDecidable(member))
-                    .min(
-                        Comparator.comparing(
-                                (SwarmNode member) -> !hasHostAccess(group, member.hostname()))
-                            .thenComparing(member -> !isSchedulable(member))
-                            .thenComparing(member -> !hasLocalFiles(member.hostname()))
-                            .thenComparingInt(
-                                member -> Collections.frequency(used, member.hostname()))
-                            .thenComparing(SwarmNode::hostname))
-                    .map(SwarmNode::hostname));
+        .or(() ->
+            allowed.stream()
+                .filter(member -> allowed.size() == 1 || constraints.areDecidable(member))
+                .min(
+                    Comparator.comparing(
+                            (SwarmNode member) -> !hasHostAccess(group, member.hostname()))
+                        .thenComparing(member -> !isSchedulable(member))
+                        .thenComparing(member -> !hasLocalFiles(member.hostname()))
+                        .thenComparingInt(member -> Collections.frequency(used, member.hostname()))
+                        .thenComparing(SwarmNode::hostname))
+                .map(SwarmNode::hostname));
   }
 
   private boolean hasHostAccess(Group group, NodeName node) {

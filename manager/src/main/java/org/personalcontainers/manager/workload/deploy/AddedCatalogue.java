@@ -34,11 +34,10 @@ public record AddedCatalogue(ApiContext context) {
   public Catalogue.Directory require(StackName name) {
     return Optional.ofNullable(context.cluster().documents().get(DocumentName.of(KIND, name)))
         .map(it -> CODEC.read(it.content().bytes()))
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "no stack named \"" + name + "\" was added to the catalogue",
-                    "to list the catalogue, run: pcctl stack catalogue"));
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "no stack named \"" + name + "\" was added to the catalogue",
+                "to list the catalogue, run: pcctl stack catalogue"));
   }
 
   public NoBody add(RequestContext request, StackName name, Catalogue.Directory directory) {

@@ -169,10 +169,8 @@ public record CatalogueStack(
             Optional.empty()),
         Optional.empty(),
         current().filter(last -> !last.text().equals(text)).stream()
-            .map(
-                last ->
-                    "the built-in compose file replaces the different one of revision "
-                        + last.number())
+            .map(last ->
+                "the built-in compose file replaces the different one of revision " + last.number())
             .toList());
   }
 

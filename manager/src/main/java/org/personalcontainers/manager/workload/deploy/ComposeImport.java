@@ -47,13 +47,12 @@ public record ComposeImport(ApiContext context, StackName name) {
   public static Optional<PendingImport> requested(RequestContext request) {
     return request
         .query(ApiParameters.IMPORT_SOURCE)
-        .map(
-            source ->
-                FormValues.field(
-                    "source",
-                    () ->
-                        new PendingImport(
-                            source, request.query(ApiParameters.IMPORT_ATTEMPT).orElse(""))));
+        .map(source ->
+            FormValues.field(
+                "source",
+                () ->
+                    new PendingImport(
+                        source, request.query(ApiParameters.IMPORT_ATTEMPT).orElse(""))));
   }
 
   public static PendingImport required(RequestContext request) {
@@ -137,10 +136,8 @@ public record ComposeImport(ApiContext context, StackName name) {
           data.location(mount)
               .filter(_ -> isOwn(state.spec(), name, mount) && !begun.contains(mount.volume()));
       if (location
-          .filter(
-              it ->
-                  hasData(it, exists)
-                      || data.users(it).stream().anyMatch(user -> !user.equals(name)))
+          .filter(it ->
+              hasData(it, exists) || data.users(it).stream().anyMatch(user -> !user.equals(name)))
           .isPresent()) {
         throw ApiException.conflict(
             "the import would overwrite " + location.get().description(),
@@ -176,10 +173,8 @@ public record ComposeImport(ApiContext context, StackName name) {
       case DataLocation.Shared shared -> exists.test(shared);
       case DataLocation.Local(String volume, NodeName node) ->
           Optional.ofNullable(context.dockerVolumes(context.lastPass().input(), false).get(node))
-              .orElseThrow(
-                  () ->
-                      ApiException.unavailable(
-                          node + " is unreachable", "try again when it responds"))
+              .orElseThrow(() ->
+                  ApiException.unavailable(node + " is unreachable", "try again when it responds"))
               .volumes()
               .stream()
               .anyMatch(it -> it.name().equals(volume));
@@ -188,28 +183,23 @@ public record ComposeImport(ApiContext context, StackName name) {
 
   public NoBody resume(RequestContext request) throws InterruptedException {
     PendingImport attempt = required(request);
-    context.change(
-        state -> {
-          if (state
-              .pendingImport(name)
-              .filter(it -> it.source().equals(attempt.source()))
-              .isEmpty()) {
-            throw ApiException.conflict(
-                "stack %s has no pending import from %s".formatted(name, attempt.source()),
-                "to list stacks, run: pcctl stack ls");
-          }
-          return new Proposal.Accepted(state.withImport(name, Optional.of(attempt)));
-        });
+    context.change(state -> {
+      if (state.pendingImport(name).filter(it -> it.source().equals(attempt.source())).isEmpty()) {
+        throw ApiException.conflict(
+            "stack %s has no pending import from %s".formatted(name, attempt.source()),
+            "to list stacks, run: pcctl stack ls");
+      }
+      return new Proposal.Accepted(state.withImport(name, Optional.of(attempt)));
+    });
     return NoBody.INSTANCE;
   }
 
   public NoBody finish(RequestContext request) throws InterruptedException {
     PendingImport attempt = required(request);
-    context.change(
-        state -> {
-          requireCurrent(state, name, attempt);
-          return new Proposal.Accepted(state.withImport(name, Optional.empty()));
-        });
+    context.change(state -> {
+      requireCurrent(state, name, attempt);
+      return new Proposal.Accepted(state.withImport(name, Optional.empty()));
+    });
     return NoBody.INSTANCE;
   }
 

@@ -296,12 +296,11 @@ public record DeployRequestParser(
       DeployStackRequest request, VariableValues settingValues) {
     SortedMap<VariableName, VariableValue> used = new TreeMap<>(request.values());
     used.keySet()
-        .removeIf(
-            variable ->
-                !request.text().contains(variable.value())
-                    && !variable.equals(VariableName.PROFILES)
-                    && !variable.equals(ImportedImages.VARIABLE)
-                    && !variable.value().startsWith(ServiceBuilds.VARIABLE_PREFIX));
+        .removeIf(variable ->
+            !request.text().contains(variable.value())
+                && !variable.equals(VariableName.PROFILES)
+                && !variable.equals(ImportedImages.VARIABLE)
+                && !variable.value().startsWith(ServiceBuilds.VARIABLE_PREFIX));
     return VariableValues.merge(settingValues, new VariableValues(used));
   }
 
@@ -314,10 +313,9 @@ public record DeployRequestParser(
         new ArrayList<>(parseWarnings.stream().map(FileProblem::withRemedyLine).toList());
     specSettings.values().byName().keySet().stream()
         .filter(variable -> !request.text().contains(variable.value()))
-        .map(
-            unused ->
-                "cluster.yml sets %s for stack %s, but the stack does not use it"
-                    .formatted(unused, name))
+        .map(unused ->
+            "cluster.yml sets %s for stack %s, but the stack does not use it"
+                .formatted(unused, name))
         .forEach(warnings::add);
     return warnings;
   }
@@ -326,16 +324,14 @@ public record DeployRequestParser(
   private void checkNoConflictWithSpec(DeployStackRequest request) {
     List<String> problems =
         request.values().entrySet().stream()
-            .filter(
-                entry ->
-                    specSettings
-                        .values()
-                        .find(entry.getKey())
-                        .filter(value -> !value.reveal().equals(entry.getValue().reveal()))
-                        .isPresent())
-            .map(
-                entry ->
-                    "the value of " + entry.getKey() + " conflicts with the value in cluster.yml")
+            .filter(entry ->
+                specSettings
+                    .values()
+                    .find(entry.getKey())
+                    .filter(value -> !value.reveal().equals(entry.getValue().reveal()))
+                    .isPresent())
+            .map(entry ->
+                "the value of " + entry.getKey() + " conflicts with the value in cluster.yml")
             .toList();
     if (!problems.isEmpty()) {
       throw ApiException.invalidStack(

@@ -40,22 +40,20 @@ public final class FormValues {
   static VariableValues parse(
       Map<String, String> texts, List<StackSetting> settings, VariableValues stored) {
     SortedMap<VariableName, VariableValue> values = new TreeMap<>();
-    texts.forEach(
-        (key, text) -> {
-          VariableName name = field("values", () -> new VariableName(key));
-          Optional<VariableValue> old = stored.find(name);
-          values.put(
-              name,
-              settings.stream()
-                  .filter(setting -> setting.name().equals(name))
-                  .findFirst()
-                  .map(setting -> field("values." + name, () -> parse(setting, text, old)))
-                  .orElseGet(
-                      () ->
-                          old.filter(VariableValue.Secret.class::isInstance).isPresent()
-                              ? new VariableValue.Secret(text)
-                              : name.toValue(text)));
-        });
+    texts.forEach((key, text) -> {
+      VariableName name = field("values", () -> new VariableName(key));
+      Optional<VariableValue> old = stored.find(name);
+      values.put(
+          name,
+          settings.stream()
+              .filter(setting -> setting.name().equals(name))
+              .findFirst()
+              .map(setting -> field("values." + name, () -> parse(setting, text, old)))
+              .orElseGet(() ->
+                  old.filter(VariableValue.Secret.class::isInstance).isPresent()
+                      ? new VariableValue.Secret(text)
+                      : name.toValue(text)));
+    });
     return new VariableValues(values);
   }
 

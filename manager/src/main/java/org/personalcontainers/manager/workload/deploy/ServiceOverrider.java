@@ -65,18 +65,17 @@ public record ServiceOverrider(ApiContext context, StackName name) {
     List<String> warnings = new ArrayList<>();
     scale
         .replicas()
-        .forEach(
-            (requested, count) -> {
-              ServiceName service = resolve(next, requested);
-              checkScalable(services, service, count);
-              changes.put(service, ServiceOverride.ofReplicas(count));
-              counts.add(service + "=" + count);
-              if (count > 1 && services.hasNamedVolume(service)) {
-                warnings.add(
-                    "the %d replicas of service %s will write to the same named volume, which can corrupt a database"
-                        .formatted(count, service));
-              }
-            });
+        .forEach((requested, count) -> {
+          ServiceName service = resolve(next, requested);
+          checkScalable(services, service, count);
+          changes.put(service, ServiceOverride.ofReplicas(count));
+          counts.add(service + "=" + count);
+          if (count > 1 && services.hasNamedVolume(service)) {
+            warnings.add(
+                "the %d replicas of service %s will write to the same named volume, which can corrupt a database"
+                    .formatted(count, service));
+          }
+        });
     return submit(
         next.withOverrides(changes).withCause("scale " + String.join(" ", counts)),
         warnings,
@@ -156,20 +155,18 @@ public record ServiceOverrider(ApiContext context, StackName name) {
    */
   public void recordImages(int number, Map<ServiceName, ServiceOverride> images)
       throws InterruptedException {
-    context.changeReadingStore(
-        state -> {
-          StackRepository repository = StackRepository.of(context);
-          Optional<StackRevision> desired =
-              StackRevisionRetention.of(context, state, name).current();
-          return new Proposal.Accepted(
-              state,
-              repository
-                  .find(name, number)
-                  .filter(old -> desired.filter(old::hasSameContent).isEmpty())
-                  .flatMap(old -> repository.replace(name, old.withOverrides(images)))
-                  .stream()
-                  .toList());
-        });
+    context.changeReadingStore(state -> {
+      StackRepository repository = StackRepository.of(context);
+      Optional<StackRevision> desired = StackRevisionRetention.of(context, state, name).current();
+      return new Proposal.Accepted(
+          state,
+          repository
+              .find(name, number)
+              .filter(old -> desired.filter(old::hasSameContent).isEmpty())
+              .flatMap(old -> repository.replace(name, old.withOverrides(images)))
+              .stream()
+              .toList());
+    });
   }
 
   /** Returns the number of the revision that the next change is based on. */
@@ -206,11 +203,10 @@ public record ServiceOverrider(ApiContext context, StackName name) {
         : all.stream()
             .filter(candidate -> service.value().equals(name + "_" + candidate))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "stack \"%s\" has no service \"%s\"; available services: %s"
-                            .formatted(name, service, NameListFormatter.format(all)),
-                        "to list its services, run: pcctl stack ps " + name));
+            .orElseThrow(() ->
+                ApiException.notFound(
+                    "stack \"%s\" has no service \"%s\"; available services: %s"
+                        .formatted(name, service, NameListFormatter.format(all)),
+                    "to list its services, run: pcctl stack ps " + name));
   }
 }

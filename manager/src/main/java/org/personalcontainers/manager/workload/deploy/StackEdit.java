@@ -122,20 +122,15 @@ public record StackEdit(
     RenderedServices before = original.get();
     RenderedServices after = next.renderedServices();
     Map<ServiceName, ServiceOverride> kept = new TreeMap<>(base.orElseThrow().overrides());
-    kept.replaceAll(
-        (service, change) ->
-            new ServiceOverride(
-                change
-                    .replicas()
-                    .filter(_ -> before.replicas(service).equals(after.replicas(service))),
-                change
-                    .image()
-                    .filter(
-                        _ ->
-                            Objects.equals(
-                                before.images().get(service), after.images().get(service))),
-                change.restart(),
-                change.restore()));
+    kept.replaceAll((service, change) ->
+        new ServiceOverride(
+            change.replicas().filter(_ -> before.replicas(service).equals(after.replicas(service))),
+            change
+                .image()
+                .filter(
+                    _ -> Objects.equals(before.images().get(service), after.images().get(service))),
+            change.restart(),
+            change.restore()));
     return next.withOverrides(kept);
   }
 }

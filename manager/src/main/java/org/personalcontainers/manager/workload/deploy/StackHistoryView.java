@@ -68,9 +68,8 @@ public record StackHistoryView(ApiContext context, StackName name) {
         settings,
         revision.overrides(),
         RenderedServices.parse(revision.stack().compose())
-            .map(
-                services ->
-                    StackUrls.of(services.file(), context.state().spec().ingress().internalPort()))
+            .map(services ->
+                StackUrls.of(services.file(), context.state().spec().ingress().internalPort()))
             .orElseGet(List::of),
         StackExtensions.notes(revision.text(), new VariableValues(masked)),
         RenderedServices.parse(revision.stack().compose())
@@ -131,14 +130,13 @@ public record StackHistoryView(ApiContext context, StackName name) {
     SortedMap<VariableName, String> settings = new TreeMap<>();
     VariableValues.merge(declared, revision.values())
         .byName()
-        .forEach(
-            (variable, value) -> {
-              boolean isHidden =
-                  isSecret(value)
-                      || (declared.find(variable).isEmpty()
-                          && (role != UserRole.ADMIN || variable.isLikelySecret()));
-              settings.put(variable, isHidden && !value.reveal().isEmpty() ? MASK : value.reveal());
-            });
+        .forEach((variable, value) -> {
+          boolean isHidden =
+              isSecret(value)
+                  || (declared.find(variable).isEmpty()
+                      && (role != UserRole.ADMIN || variable.isLikelySecret()));
+          settings.put(variable, isHidden && !value.reveal().isEmpty() ? MASK : value.reveal());
+        });
     ComposeYaml.settings(revision.text(), declared).stream()
         .filter(StackSetting::isPassword)
         .forEach(password -> settings.remove(password.hashName()));

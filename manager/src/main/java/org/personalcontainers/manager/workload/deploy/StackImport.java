@@ -86,11 +86,10 @@ public record StackImport(
             .revision()
             .flatMap(number -> saved.find(original, number))
             .map(it -> it.withLoginOf(new StackUpdater(context, name).currentRevision()))
-            .orElseThrow(
-                () ->
-                    ApiException.unprocessable(
-                        "the backup has only files, and no stack",
-                        "to get them, see: pcctl backup files --help"));
+            .orElseThrow(() ->
+                ApiException.unprocessable(
+                    "the backup has only files, and no stack",
+                    "to get them, see: pcctl backup files --help"));
     List<String> warnings = new ArrayList<>();
     boolean isCopy = !name.equals(original);
     SortedMap<SecretName, SecretRecord> secrets =
@@ -162,40 +161,35 @@ public record StackImport(
     SortedMap<DocumentName, StoredDocument> documents = new TreeMap<>();
     export
         .documents()
-        .forEach(
-            (key, text) ->
-                documents.put(
-                    new DocumentName(key),
-                    new StoredDocument(new DocumentName(key), 1, DocumentContent.of(text))));
+        .forEach((key, text) ->
+            documents.put(
+                new DocumentName(key),
+                new StoredDocument(new DocumentName(key), 1, DocumentContent.of(text))));
     return new StackRepository(documents);
   }
 
   private static String withNodes(String text, Map<NodeName, NodeName> nodes) {
     return HOST_CONSTRAINT
         .matcher(text)
-        .replaceAll(
-            match ->
-                nodes.entrySet().stream()
-                    .filter(node -> node.getKey().value().equals(match.group(2)))
-                    .findFirst()
-                    .map(node -> "$1" + node.getValue())
-                    .orElse("$0"));
+        .replaceAll(match ->
+            nodes.entrySet().stream()
+                .filter(node -> node.getKey().value().equals(match.group(2)))
+                .findFirst()
+                .map(node -> "$1" + node.getValue())
+                .orElse("$0"));
   }
 
   /** Restart markers name the revisions of another history. */
   private static Map<ServiceName, ServiceOverride> overrides(
       StackRevision stored, BackupManifest manifest) {
     Map<ServiceName, ServiceOverride> overrides = new TreeMap<>(stored.overrides());
-    overrides.replaceAll(
-        (_, change) ->
-            new ServiceOverride(
-                change.replicas(), change.image(), Optional.empty(), Optional.empty()));
+    overrides.replaceAll((_, change) ->
+        new ServiceOverride(change.replicas(), change.image(), Optional.empty(), Optional.empty()));
     manifest
         .images()
-        .forEach(
-            (service, image) ->
-                overrides.merge(
-                    service, ServiceOverride.ofImage(image), (old, pinned) -> pinned.after(old)));
+        .forEach((service, image) ->
+            overrides.merge(
+                service, ServiceOverride.ofImage(image), (old, pinned) -> pinned.after(old)));
     return overrides;
   }
 
@@ -252,13 +246,12 @@ public record StackImport(
       SortedMap<DocumentName, StoredDocument> documents,
       SortedMap<SecretName, SecretRecord> secrets) {
     return secrets.entrySet().stream()
-        .map(
-            secret ->
-                secret
-                    .getValue()
-                    .write(
-                        secret.getKey(),
-                        DocumentWrite.revisionIn(documents, SecretRecord.name(secret.getKey()))))
+        .map(secret ->
+            secret
+                .getValue()
+                .write(
+                    secret.getKey(),
+                    DocumentWrite.revisionIn(documents, SecretRecord.name(secret.getKey()))))
         .toList();
   }
 
@@ -271,12 +264,8 @@ public record StackImport(
     for (VolumeMount mount : NamedVolumes.mounts(stored.stack(), original)) {
       boolean isLarge =
           manifest.parts().stream()
-              .filter(
-                  saved ->
-                      saved
-                          .part()
-                          .mount()
-                          .equals(BackupCoverage.name(mount.service(), mount.mount())))
+              .filter(saved ->
+                  saved.part().mount().equals(BackupCoverage.name(mount.service(), mount.mount())))
               .anyMatch(saved -> saved.bytes() > BlockVolumeGroup.DEFAULT_LIMIT_BYTES / 2);
       boolean keeps =
           switch (mount.kind()) {
@@ -331,10 +320,9 @@ public record StackImport(
 
   private static boolean hasLanAddressOrShare(ComposeFile file) {
     return file.services().values().stream()
-        .anyMatch(
-            service ->
-                service.resources().hostAccess().flatMap(HostAccess::lanAddress).isPresent()
-                    || !service.shares().isEmpty());
+        .anyMatch(service ->
+            service.resources().hostAccess().flatMap(HostAccess::lanAddress).isPresent()
+                || !service.shares().isEmpty());
   }
 
   /** Returns the state in which the restored stack runs. It is never rolled back automatically. */

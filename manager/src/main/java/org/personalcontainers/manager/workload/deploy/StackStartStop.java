@@ -99,10 +99,9 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
     return updater.lookup().observed().stream()
         .flatMap(stack -> stack.services().entrySet().stream())
         .filter(service -> service.getValue().replicas().equals(Optional.of(0)))
-        .map(
-            service ->
-                "service %1$s is scaled to 0; to start it, run: pcctl stack scale %2$s %1$s=1"
-                    .formatted(service.getKey(), updater.name()))
+        .map(service ->
+            "service %1$s is scaled to 0; to start it, run: pcctl stack scale %2$s %1$s=1"
+                .formatted(service.getKey(), updater.name()))
         .toList();
   }
 
@@ -119,13 +118,10 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
   private StackRevision revision(StackRepository stackRepository, ContentHash content) {
     return stackRepository
         .find(updater.name(), content)
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "this manager cannot read the stored revision of stack \""
-                        + updater.name()
-                        + "\"",
-                    "to deploy it again, run: pcctl stack deploy FILE --name " + updater.name()));
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "this manager cannot read the stored revision of stack \"" + updater.name() + "\"",
+                "to deploy it again, run: pcctl stack deploy FILE --name " + updater.name()));
   }
 
   private DeployStackResult result(
@@ -143,19 +139,18 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
       return result(Outcome.DRY_RUN, content, services);
     }
     var previous = updater.lookup().desired();
-    context.changeReadingStore(
-        state -> {
-          if (desired instanceof DesiredStack.Running run) {
-            new VolumeLocationCheck(state, StackRepository.of(context), updater.name())
-                .checkUnclaimed(run.blockVolumeGroups());
-          }
-          return previous.equals(updater.lookup().desired())
-              ? updater.withBlockStore(
-                  new Proposal.Accepted(
-                      state.withStacks(updater.lookup().with(state.stacks(), desired)), List.of()),
-                  apiRequest)
-              : new Proposal.Rejected("stack \"" + updater.name() + "\" was changed concurrently");
-        });
+    context.changeReadingStore(state -> {
+      if (desired instanceof DesiredStack.Running run) {
+        new VolumeLocationCheck(state, StackRepository.of(context), updater.name())
+            .checkUnclaimed(run.blockVolumeGroups());
+      }
+      return previous.equals(updater.lookup().desired())
+          ? updater.withBlockStore(
+              new Proposal.Accepted(
+                  state.withStacks(updater.lookup().with(state.stacks(), desired)), List.of()),
+              apiRequest)
+          : new Proposal.Rejected("stack \"" + updater.name() + "\" was changed concurrently");
+    });
     return result(Outcome.CHANGED, content, services);
   }
 }

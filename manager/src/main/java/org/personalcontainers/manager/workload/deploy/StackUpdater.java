@@ -137,11 +137,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             .filter(_ -> !request.isApp())
             .map(running -> running.updatedImagesFor(parsed.revision()))
             .orElseGet(TreeMap::new);
-    updated.forEach(
-        (service, change) ->
-            warnings.add(
-                "service %s keeps its updated image %s; to use the image in the file, turn off its automatic updates"
-                    .formatted(service, change.image().orElseThrow().replaceFirst("@.*", ""))));
+    updated.forEach((service, change) ->
+        warnings.add(
+            "service %s keeps its updated image %s; to use the image in the file, turn off its automatic updates"
+                .formatted(service, change.image().orElseThrow().replaceFirst("@.*", ""))));
     StackRevision revision =
         edit.map(base -> base.complete(parsed.revision()))
             .orElse(parsed.revision())
@@ -196,18 +195,16 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         new IsolationWarnings(name, context.state().stacks())
             .of(currentRevision(), parsed.revision()));
     leftVolumes(parsed.revision())
-        .forEach(
-            source ->
-                warnings.add(
-                    "the stack no longer uses the volume with the data of %s; to keep it, deploy with --storage %1$s"
-                        .formatted(source)));
+        .forEach(source ->
+            warnings.add(
+                "the stack no longer uses the volume with the data of %s; to keep it, deploy with --storage %1$s"
+                    .formatted(source)));
     StackOwnership.read(context.cluster().documents())
         .of(name)
         .filter(_ -> apiRequest.caller().role() == UserRole.ADMIN)
-        .ifPresent(
-            owner ->
-                warnings.add(
-                    "the stack belongs to user " + owner + ", who can read its data and secrets"));
+        .ifPresent(owner ->
+            warnings.add(
+                "the stack belongs to user " + owner + ", who can read its data and secrets"));
     return warnings;
   }
 
@@ -297,11 +294,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             .query(ApiParameters.STACK_REVISION)
             .map(this::revision)
             .or(() -> rollbackTarget(retention))
-            .orElseThrow(
-                () ->
-                    ApiException.conflict(
-                        "stack \"" + name + "\" has no previous revision",
-                        "to deploy another file, run: pcctl stack deploy FILE --name " + name));
+            .orElseThrow(() ->
+                ApiException.conflict(
+                    "stack \"" + name + "\" has no previous revision",
+                    "to deploy another file, run: pcctl stack deploy FILE --name " + name));
     SortedSet<String> left = leftVolumes(target);
     if (!left.isEmpty()) {
       throw ApiException.conflict(
@@ -356,17 +352,16 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     return all.stream()
         .filter(revision -> revision.number() == number)
         .findFirst()
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "stack \"%s\" has no revision %d; stored revisions: %s"
-                        .formatted(
-                            name,
-                            number,
-                            all.reversed().stream()
-                                .map(stored -> String.valueOf(stored.number()))
-                                .collect(Collectors.joining(", "))),
-                    "to list revisions, run: pcctl stack history " + name));
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "stack \"%s\" has no revision %d; stored revisions: %s"
+                    .formatted(
+                        name,
+                        number,
+                        all.reversed().stream()
+                            .map(stored -> String.valueOf(stored.number()))
+                            .collect(Collectors.joining(", "))),
+                "to list revisions, run: pcctl stack history " + name));
   }
 
   /**
@@ -446,11 +441,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       throws InterruptedException {
     Map<ServiceName, ServiceOverride> markers = new TreeMap<>();
     effectiveRevision()
-        .ifPresent(
-            running ->
-                running
-                    .overrides()
-                    .forEach((service, change) -> markers.put(service, change.markers())));
+        .ifPresent(running ->
+            running
+                .overrides()
+                .forEach((service, change) -> markers.put(service, change.markers())));
     List<String> allWarnings = new ArrayList<>(warnings);
     currentRevision()
         .flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack()))
@@ -489,12 +483,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         lookup.running().filter(run -> isSame(run, desired)).isPresent()
             && services.isEmpty()
             && currentRevision()
-                .filter(
-                    current ->
-                        !current
-                            .specSettings()
-                            .variables()
-                            .equals(revision.specSettings().variables()))
+                .filter(current ->
+                    !current.specSettings().variables().equals(revision.specSettings().variables()))
                 .isEmpty();
     if (same || apiRequest.isDryRun()) {
       Outcome outcome = same ? Outcome.UNCHANGED : Outcome.DRY_RUN;
@@ -509,28 +499,27 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         wantsBackup && lookup.running().stream().allMatch(DesiredStack.Running::hasPassed);
 
     AtomicReference<Optional<OperationId>> backup = new AtomicReference<>(Optional.empty());
-    context.changeReadingStore(
-        state -> {
-          Proposal deployment = proposal(state, revision, desired, apiRequest);
-          if (!backsUp || deployment instanceof Proposal.Rejected) {
-            return deployment;
-          }
-          backup.set(Optional.of(state.ledger().operations().nextId()));
-          var action =
-              new BackupAction.BackUp(
-                  Optional.of(name),
-                  // A later rollback with data must not return to the version that this one leaves.
-                  revision.causeKind() == StackRevision.CauseKind.ROLLBACK
-                      ? BackupAction.Reason.MANUAL
-                      : BackupAction.Reason.UPDATE,
-                  Optional.of(revision.number()));
-          return new Proposal.Accepted(
-              state.withStarted(
-                  new OperationTask.Backup(action),
-                  context.attribution(apiRequest).by(),
-                  context.clock().instant()),
-              pendingWrites(revision));
-        });
+    context.changeReadingStore(state -> {
+      Proposal deployment = proposal(state, revision, desired, apiRequest);
+      if (!backsUp || deployment instanceof Proposal.Rejected) {
+        return deployment;
+      }
+      backup.set(Optional.of(state.ledger().operations().nextId()));
+      var action =
+          new BackupAction.BackUp(
+              Optional.of(name),
+              // A later rollback with data must not return to the version that this one leaves.
+              revision.causeKind() == StackRevision.CauseKind.ROLLBACK
+                  ? BackupAction.Reason.MANUAL
+                  : BackupAction.Reason.UPDATE,
+              Optional.of(revision.number()));
+      return new Proposal.Accepted(
+          state.withStarted(
+              new OperationTask.Backup(action),
+              context.attribution(apiRequest).by(),
+              context.clock().instant()),
+          pendingWrites(revision));
+    });
     List<String> allWarnings = new ArrayList<>(warnings);
     if (wantsBackup && !backsUp) {
       allWarnings.add(
@@ -600,15 +589,13 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             .flatMap(StackUpdater::version)
             .flatMap(before -> next.map(after -> new ServiceFieldDiff(before, after)));
     return services.stream()
-        .map(
-            service ->
-                new DeployStackResult.Service(
-                    service.name(),
-                    service.kind(),
-                    known.contains(service.name())
-                        ? diff.map(fields -> fields.of(service.name())).orElse(List.of())
-                        : next.map(it -> ServiceFieldDiff.ofNew(it, service.name()))
-                            .orElse(List.of())))
+        .map(service ->
+            new DeployStackResult.Service(
+                service.name(),
+                service.kind(),
+                known.contains(service.name())
+                    ? diff.map(fields -> fields.of(service.name())).orElse(List.of())
+                    : next.map(it -> ServiceFieldDiff.ofNew(it, service.name())).orElse(List.of())))
         .toList();
   }
 
@@ -719,13 +706,10 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   private Proposal addBlockStore(Proposal.Accepted change, RequestContext apiRequest) {
     return BlockStoreEditor.add(
             change, context.history(), context.clock().instant(), apiRequest.actor())
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "stack \""
-                        + name
-                        + "\" has a block volume, but cluster.yml does not allow them",
-                    "set block_volumes: true under storage: pcctl cluster edit"));
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "stack \"" + name + "\" has a block volume, but cluster.yml does not allow them",
+                "set block_volumes: true under storage: pcctl cluster edit"));
   }
 
   /** Removes the stack. Stacks deployed outside of pcctl are rejected. */
@@ -752,14 +736,12 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     if (apiRequest.isDryRun()) {
       return new DeployStackResult(name, Outcome.DRY_RUN, content, services, warnings);
     }
-    context.changeReadingStore(
-        state ->
-            new Proposal.Accepted(
-                state.withStacks(lookup.with(state.stacks(), new DesiredStack.Removed())),
-                Stream.concat(
-                        StackRepository.of(context).deleteRevisions(name).stream(),
-                        passwords.stream())
-                    .toList()));
+    context.changeReadingStore(state ->
+        new Proposal.Accepted(
+            state.withStacks(lookup.with(state.stacks(), new DesiredStack.Removed())),
+            Stream.concat(
+                    StackRepository.of(context).deleteRevisions(name).stream(), passwords.stream())
+                .toList()));
     new StackFileWriter(context).cleanUp();
     return new DeployStackResult(name, Outcome.CHANGED, content, services, warnings);
   }

@@ -94,11 +94,10 @@ public record VolumeRelocation(
     return Optional.ofNullable(state.stacks().get(name))
         .flatMap(StackStateLookup::content)
         .flatMap(content -> new StackRepository(documents).find(name, content))
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "stack \"" + name + "\" is not deployed, or its revision cannot be read",
-                    "deploy it first"));
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "stack \"" + name + "\" is not deployed, or its revision cannot be read",
+                "deploy it first"));
   }
 
   private Optional<StackStatus> observed(StackName stack) {

@@ -91,11 +91,10 @@ public final class ExecRelay {
         new ExecTaskSelector(stack, services(request, stack, found), found).select(exec);
     NodeSpec node =
         Optional.ofNullable(context.state().spec().nodes().get(task.node()))
-            .orElseThrow(
-                () ->
-                    ApiException.conflict(
-                        "task " + task.describe() + " runs on a node that is not in cluster.yml",
-                        "select a task on another node"));
+            .orElseThrow(() ->
+                ApiException.conflict(
+                    "task " + task.describe() + " runs on a node that is not in cluster.yml",
+                    "select a task on another node"));
     AgentExecRequest start =
         new AgentExecRequest(UUID.randomUUID().toString(), stack, task.container(), exec.command());
     return out -> {
@@ -242,10 +241,9 @@ public final class ExecRelay {
           tasks.tasks().stream()
               .filter(task -> task.service().equals(service) && task.isRunning())
               .filter(task -> task.node().isPresent() && task.containerId().isPresent())
-              .map(
-                  task ->
-                      new ExecEvent.Selected(
-                          service, task.slot(), task.node().get(), task.containerId().get()))
+              .map(task ->
+                  new ExecEvent.Selected(
+                      service, task.slot(), task.node().get(), task.containerId().get()))
               .toList();
       if (running.isEmpty()) {
         throw ApiException.conflict(
@@ -263,17 +261,16 @@ public final class ExecRelay {
       return requested
           .or(() -> services.stream().findFirst().filter(_ -> services.size() == 1))
           .filter(services::contains)
-          .orElseThrow(
-              () ->
-                  ApiException.notFound(
-                      "stack \"%s\" has %s; available services: %s"
-                          .formatted(
-                              stack,
-                              requested
-                                  .map(name -> "no service \"" + name + "\"")
-                                  .orElse("several services"),
-                              NameListFormatter.format(List.copyOf(services))),
-                      "to select one, run: pcctl stack exec " + stack + " SERVICE COMMAND"));
+          .orElseThrow(() ->
+              ApiException.notFound(
+                  "stack \"%s\" has %s; available services: %s"
+                      .formatted(
+                          stack,
+                          requested
+                              .map(name -> "no service \"" + name + "\"")
+                              .orElse("several services"),
+                          NameListFormatter.format(List.copyOf(services))),
+                  "to select one, run: pcctl stack exec " + stack + " SERVICE COMMAND"));
     }
 
     private static ApiException noMatch(

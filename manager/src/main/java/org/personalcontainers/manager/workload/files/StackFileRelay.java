@@ -63,10 +63,9 @@ public final class StackFileRelay {
     if (path.isEmpty()) {
       return new FileListing(
           mounts.names().stream()
-              .map(
-                  name ->
-                      new FileListing.Entry(
-                          name, FileListing.Type.DIRECTORY, Optional.empty(), Optional.empty()))
+              .map(name ->
+                  new FileListing.Entry(
+                      name, FileListing.Type.DIRECTORY, Optional.empty(), Optional.empty()))
               .toList(),
           false);
     }
@@ -76,9 +75,8 @@ public final class StackFileRelay {
     String parent = path.replaceFirst("/\\z", "");
     return new FileListing(
         listing.entries().stream()
-            .map(
-                it ->
-                    new FileListing.Entry(parent + it.path(), it.type(), it.bytes(), it.modified()))
+            .map(it ->
+                new FileListing.Entry(parent + it.path(), it.type(), it.bytes(), it.modified()))
             .sorted(
                 Comparator.comparing(
                         (FileListing.Entry it) -> it.type() != FileListing.Type.DIRECTORY)
@@ -260,11 +258,10 @@ public final class StackFileRelay {
                   .ledger()
                   .blocks()
                   .holder(volume)
-                  .orElseThrow(
-                      () ->
-                          ApiException.conflict(
-                              "volume " + volume + " is not attached",
-                              "prepare the mount first, or start the stack"));
+                  .orElseThrow(() ->
+                      ApiException.conflict(
+                          "volume " + volume + " is not attached",
+                          "prepare the mount first, or start the stack"));
           case DataLocation.Local local -> local.node();
           case DataLocation.Shared _ -> nodeOfService(found);
         });
@@ -288,10 +285,8 @@ public final class StackFileRelay {
         .state()
         .spec()
         .node(name)
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "no such node: \"" + name + "\"", ApiParameters.NODE.remedy()));
+        .orElseThrow(() ->
+            ApiException.notFound("no such node: \"" + name + "\"", ApiParameters.NODE.remedy()));
   }
 
   private <R> R send(String action, NodeSpec node, ApiCall<?, R> call) {

@@ -26,11 +26,9 @@ record StackMounts(StackData data, StackName stack, StackRevision revision) {
     StackRevision revision =
         new StackUpdater(context, stack)
             .effectiveRevision()
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "stack \"" + stack + "\" not found",
-                        "to list stacks, run: pcctl stack ls"));
+            .orElseThrow(() ->
+                ApiException.notFound(
+                    "stack \"" + stack + "\" not found", "to list stacks, run: pcctl stack ls"));
     return new StackMounts(
         new StackData(context.state(), StackRepository.of(context)), stack, revision);
   }

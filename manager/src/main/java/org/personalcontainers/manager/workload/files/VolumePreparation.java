@@ -130,27 +130,25 @@ public record VolumePreparation(ApiContext context)
   /** The volumes of one stack do not exclude each other. */
   private void renew(RequestContext request, OperationTask.PrepareVolume task)
       throws InterruptedException {
-    context.change(
-        state -> {
-          Operations operations = state.ledger().operations();
-          for (Operation operation : operations.running()) {
-            if (operation.task() instanceof OperationTask.PrepareVolume own
-                && own.stack().equals(task.stack())
-                && own.name().equals(task.name())) {
-              Operation renewed = operation.withTask(own.renewed(task.sizeBytes()));
-              return new Proposal.Accepted(
-                  state.with(state.ledger().with(operations.with(renewed))));
-            }
-          }
-          if (operations
-              .conflictWith(task.scope())
-              .filter(other -> other.task() instanceof OperationTask.PrepareVolume)
-              .isEmpty()) {
-            OperationService.checkNoConflict(state, task.scope());
-          }
-          return new Proposal.Accepted(
-              state.withStarted(task, request.actor(), context.clock().instant()));
-        });
+    context.change(state -> {
+      Operations operations = state.ledger().operations();
+      for (Operation operation : operations.running()) {
+        if (operation.task() instanceof OperationTask.PrepareVolume own
+            && own.stack().equals(task.stack())
+            && own.name().equals(task.name())) {
+          Operation renewed = operation.withTask(own.renewed(task.sizeBytes()));
+          return new Proposal.Accepted(state.with(state.ledger().with(operations.with(renewed))));
+        }
+      }
+      if (operations
+          .conflictWith(task.scope())
+          .filter(other -> other.task() instanceof OperationTask.PrepareVolume)
+          .isEmpty()) {
+        OperationService.checkNoConflict(state, task.scope());
+      }
+      return new Proposal.Accepted(
+          state.withStarted(task, request.actor(), context.clock().instant()));
+    });
   }
 
   @Override

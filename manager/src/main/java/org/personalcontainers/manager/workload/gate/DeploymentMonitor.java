@@ -200,12 +200,11 @@ final class DeploymentMonitor {
       List<StackList.Service> services, State state, Cause cause) {
     return services.stream()
         .filter(service -> service.state() == state)
-        .map(
-            service ->
-                new Problem(
-                    cause,
-                    Optional.of(service.name()),
-                    service.note().isEmpty() ? "swarm reported no error" : service.note()))
+        .map(service ->
+            new Problem(
+                cause,
+                Optional.of(service.name()),
+                service.note().isEmpty() ? "swarm reported no error" : service.note()))
         .toList();
   }
 
@@ -214,13 +213,9 @@ final class DeploymentMonitor {
     boolean isRevertible =
         !criteria.revertible().isEmpty()
             && problems.stream()
-                .anyMatch(
-                    problem ->
-                        problem.cause() != Cause.TASKS_FAILED
-                            || problem
-                                .service()
-                                .filter(criteria.revertible()::contains)
-                                .isPresent());
+                .anyMatch(problem ->
+                    problem.cause() != Cause.TASKS_FAILED
+                        || problem.service().filter(criteria.revertible()::contains).isPresent());
     return new Verdict(isRevertible ? Decision.ROLL_BACK : Decision.FAIL, problems);
   }
 

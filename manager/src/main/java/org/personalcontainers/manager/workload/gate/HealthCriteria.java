@@ -34,12 +34,11 @@ record HealthCriteria(
         run.gate().flatMap(HealthGate::fallback).flatMap(number -> repository.find(stack, number));
     return repository
         .find(stack, run.content())
-        .flatMap(
-            revision ->
-                repository
-                    .resolveSecrets(stack, revision)
-                    .flatMap(resolved -> ComposeYaml.parse(resolved.stack()))
-                    .map(file -> of(revision, file, fallback)))
+        .flatMap(revision ->
+            repository
+                .resolveSecrets(stack, revision)
+                .flatMap(resolved -> ComposeYaml.parse(resolved.stack()))
+                .map(file -> of(revision, file, fallback)))
         .orElse(NONE);
   }
 
@@ -50,10 +49,9 @@ record HealthCriteria(
     // If the user has just scaled a service to 0, other services are expected to be unhealthy.
     boolean stopsService =
         changed.stream()
-            .anyMatch(
-                service ->
-                    hasNoReplicas(file, service)
-                        && new RenderedServices(file).schedule(service).isEmpty());
+            .anyMatch(service ->
+                hasNoReplicas(file, service)
+                    && new RenderedServices(file).schedule(service).isEmpty());
     List<IngressCheck> checks =
         IngressCheck.of(file, revision.app()).stream()
             .filter(check -> !stopsService && !hasNoReplicas(file, check.service()))

@@ -189,23 +189,21 @@ public final class HealthGateController {
     List<Deployment> watched = new ArrayList<>();
     pass.input()
         .stacks()
-        .forEach(
-            (name, desired) -> {
-              if (desired instanceof DesiredStack.Running run && !run.hasPassed()) {
-                watched.add(new Deployment(pass.term(), name, run));
-              }
-            });
+        .forEach((name, desired) -> {
+          if (desired instanceof DesiredStack.Running run && !run.hasPassed()) {
+            watched.add(new Deployment(pass.term(), name, run));
+          }
+        });
     return watched;
   }
 
   /** Errors that the reconciler retries, such as an unreachable swarm, are not rejections. */
   private Optional<String> rejection(Deployment deployment) {
     return context.cluster().stuck().entrySet().stream()
-        .filter(
-            step ->
-                step.getKey() instanceof SwarmStep.DeployStack deploy
-                    && deploy.stack().equals(deployment.stack())
-                    && deploy.content().equals(deployment.desired().content()))
+        .filter(step ->
+            step.getKey() instanceof SwarmStep.DeployStack deploy
+                && deploy.stack().equals(deployment.stack())
+                && deploy.content().equals(deployment.desired().content()))
         .map(step -> step.getValue().problem())
         .findFirst();
   }
@@ -229,11 +227,10 @@ public final class HealthGateController {
   private List<NodeSpec> ingressNodes() {
     return context.cluster().lastPass().stream()
         .map(ReconcilePass::input)
-        .flatMap(
-            input ->
-                input.spec().nodes().values().stream()
-                    .filter(node -> input.spec().ingress().isIngressNode(node.name()))
-                    .filter(node -> input.status(node.name()).isPresent()))
+        .flatMap(input ->
+            input.spec().nodes().values().stream()
+                .filter(node -> input.spec().ingress().isIngressNode(node.name()))
+                .filter(node -> input.status(node.name()).isPresent()))
         .toList();
   }
 

@@ -62,14 +62,13 @@ public record IngressCheck(
     return TraefikHostNames.of(labels).stream()
         .filter(name -> !name.isWildcard())
         .findFirst()
-        .map(
-            name ->
-                new IngressCheck(
-                    service,
-                    name.value(),
-                    path,
-                    port,
-                    TraefikHostNames.internalNames(labels).contains(name)));
+        .map(name ->
+            new IngressCheck(
+                service,
+                name.value(),
+                path,
+                port,
+                TraefikHostNames.internalNames(labels).contains(name)));
   }
 
   private static List<String> values(SortedMap<String, String> labels, String suffix) {

@@ -48,18 +48,16 @@ public record AppLoginService(ApiContext context, UserRepository users, LoginCod
     return new AppLinks(
         state.stacks().keySet().stream()
             .filter(stack -> sessions.opens(caller, stack))
-            .map(
-                stack ->
-                    new AppLinks.App(
-                        stack,
-                        running(stack).map(LoginLabels::services).orElse(List.of()).stream()
-                            .flatMap(
-                                service ->
-                                    StackUrls.of(
-                                        service.metadata().deployLabels(),
-                                        state.spec().ingress().internalPort())
-                                        .stream())
-                            .toList()))
+            .map(stack ->
+                new AppLinks.App(
+                    stack,
+                    running(stack).map(LoginLabels::services).orElse(List.of()).stream()
+                        .flatMap(service ->
+                            StackUrls.of(
+                                service.metadata().deployLabels(),
+                                state.spec().ingress().internalPort())
+                                .stream())
+                        .toList()))
             .filter(app -> !app.urls().isEmpty())
             .toList());
   }
@@ -68,10 +66,9 @@ public record AppLoginService(ApiContext context, UserRepository users, LoginCod
     LoginSessions.Session session =
         sessions()
             .of(caller)
-            .orElseThrow(
-                () ->
-                    ApiException.forbidden(
-                        "only a browser session can open an app", "open the app in a browser"));
+            .orElseThrow(() ->
+                ApiException.forbidden(
+                    "only a browser session can open an app", "open the app in a browser"));
     if (!session.opens(stack)) {
       throw ApiException.forbidden(
           "user %s is not allowed to open %s".formatted(caller.name(), stack),
@@ -126,11 +123,10 @@ public record AppLoginService(ApiContext context, UserRepository users, LoginCod
             .cluster()
             .state()
             .map(ClusterState::spec)
-            .filter(
-                spec ->
-                    spec.node(new NodeName(agent.name()))
-                        .filter(node -> spec.ingress().isIngressNode(node.name()))
-                        .isPresent())
+            .filter(spec ->
+                spec.node(new NodeName(agent.name()))
+                    .filter(node -> spec.ingress().isIngressNode(node.name()))
+                    .isPresent())
             .isPresent();
   }
 

@@ -79,10 +79,9 @@ public record StackAuthorizer(
     Caller owner =
         StackOwnership.read(stacks.documents())
             .of(name)
-            .map(
-                user ->
-                    new Caller(
-                        user.value(), UserRole.DEPLOYER, "local", CallerIdentity.Method.TOKEN, ""))
+            .map(user ->
+                new Caller(
+                    user.value(), UserRole.DEPLOYER, "local", CallerIdentity.Method.TOKEN, ""))
             .orElse(new Caller("cluster.yml", UserRole.ADMIN, "local"));
     return of(owner, state, stacks, input);
   }
@@ -285,14 +284,12 @@ public record StackAuthorizer(
   private boolean isOwnNetwork(String network) {
     return ComposePrivileges.providerOf(network)
         .filter(this::isOwn)
-        .filter(
-            provider ->
-                state.stacks().get(provider) instanceof DesiredStack.Running run && run.hasPassed())
-        .flatMap(
-            provider ->
-                current(provider)
-                    .flatMap(it -> ComposeYaml.parse(it.stack()))
-                    .map(file -> ComposeYaml.networks(file, provider)))
+        .filter(provider ->
+            state.stacks().get(provider) instanceof DesiredStack.Running run && run.hasPassed())
+        .flatMap(provider ->
+            current(provider)
+                .flatMap(it -> ComposeYaml.parse(it.stack()))
+                .map(file -> ComposeYaml.networks(file, provider)))
         .filter(own -> own.containsKey(network))
         .isPresent();
   }
@@ -478,21 +475,18 @@ public record StackAuthorizer(
       return Stream.concat(
           names.stream().filter(other.names::contains),
           ports.stream()
-              .flatMap(
-                  port ->
-                      port
-                          .published()
-                          .filter(range -> other.publishes(port.protocol(), range))
-                          .stream())
+              .flatMap(port ->
+                  port
+                      .published()
+                      .filter(range -> other.publishes(port.protocol(), range))
+                      .stream())
               .map(range -> "port " + range));
     }
 
     private boolean publishes(ServicePort.Protocol protocol, ServicePort.Range range) {
       return ports.stream()
-          .anyMatch(
-              port ->
-                  port.protocol() == protocol
-                      && port.published().filter(range::overlaps).isPresent());
+          .anyMatch(port ->
+              port.protocol() == protocol && port.published().filter(range::overlaps).isPresent());
     }
   }
 }

@@ -65,14 +65,13 @@ public record StackOwnership(ApiContext context, StackName name) {
     context.lastPass();
     check(owner, request);
     if (!request.isDryRun()) {
-      context.changeReadingStore(
-          state -> {
-            check(owner, request);
-            long revision = DocumentWrite.revisionIn(context.cluster().documents(), DOCUMENT);
-            DocumentContent content = DocumentContent.of(CODEC.write(with(owner)));
-            return new Proposal.Accepted(
-                state, List.of(new DocumentWrite.Put(DOCUMENT, revision, content)));
-          });
+      context.changeReadingStore(state -> {
+        check(owner, request);
+        long revision = DocumentWrite.revisionIn(context.cluster().documents(), DOCUMENT);
+        DocumentContent content = DocumentContent.of(CODEC.write(with(owner)));
+        return new Proposal.Accepted(
+            state, List.of(new DocumentWrite.Put(DOCUMENT, revision, content)));
+      });
       context.recordEvent(
           request,
           EventType.STACK_OWNER_CHANGED,

@@ -42,11 +42,10 @@ public record ImageExistenceCheck(ApiContext context, StackName name, boolean dr
     List<CompletableFuture<Optional<ImageReference>>> checks =
         added.stream()
             .flatMap(image -> ImageReference.parse(image).stream())
-            .map(
-                image ->
-                    CompletableFuture.supplyAsync(
-                        () -> Optional.of(image).filter(_ -> isMissing(input, image)),
-                        Thread::startVirtualThread))
+            .map(image ->
+                CompletableFuture.supplyAsync(
+                    () -> Optional.of(image).filter(_ -> isMissing(input, image)),
+                    Thread::startVirtualThread))
             .toList();
     List<ImageReference> missing = checks.stream().flatMap(check -> check.join().stream()).toList();
     if (!missing.isEmpty()) {

@@ -65,11 +65,10 @@ public final class ImagePullController {
           .member(node.name())
           .map(member -> images(input, member, imported, credentials))
           .filter(request -> isDue(input, node.name(), request, now))
-          .ifPresent(
-              request -> {
-                sent.put(node.name(), new Sent(request, now));
-                context.agents().trySend(node, AgentEndpoints.PULL_IMAGES.call(request), TIMEOUT);
-              });
+          .ifPresent(request -> {
+            sent.put(node.name(), new Sent(request, now));
+            context.agents().trySend(node, AgentEndpoints.PULL_IMAGES.call(request), TIMEOUT);
+          });
     }
   }
 
@@ -78,10 +77,9 @@ public final class ImagePullController {
         input
             .status(node)
             .flatMap(NodeStatus::standby)
-            .filter(
-                it ->
-                    it.images().values().stream()
-                        .allMatch(image -> image.state() == StandbyStatus.ImageState.PRESENT))
+            .filter(it ->
+                it.images().values().stream()
+                    .allMatch(image -> image.state() == StandbyStatus.ImageState.PRESENT))
             .isPresent();
     Sent last = sent.get(node);
     return last == null
@@ -113,38 +111,31 @@ public final class ImagePullController {
         .flatMap(stack -> input.observedStack(stack).stream())
         .flatMap(stack -> stack.services().values().stream())
         // Any node can get the device, or mount the share later.
-        .filter(
-            service ->
-                service
-                    .scheduling()
-                    .filter(
-                        it ->
-                            new PlacementConstraints(it.constraints())
-                                .withoutNodeResources()
-                                .allow(member))
-                    .isPresent())
-        .forEach(
-            service -> {
-              boolean moves =
-                  !draining.contains(member.id())
-                      && service
-                          .placement()
-                          .filter(it -> !Collections.disjoint(it.nodes(), draining))
-                          .isPresent();
-              service
-                  .pinnedImage()
-                  .ifPresent(
-                      (moves || service.scheduling().orElseThrow().prePull() ? pulled : watched)
-                          ::add);
-            });
+        .filter(service ->
+            service
+                .scheduling()
+                .filter(it ->
+                    new PlacementConstraints(it.constraints()).withoutNodeResources().allow(member))
+                .isPresent())
+        .forEach(service -> {
+          boolean moves =
+              !draining.contains(member.id())
+                  && service
+                      .placement()
+                      .filter(it -> !Collections.disjoint(it.nodes(), draining))
+                      .isPresent();
+          service
+              .pinnedImage()
+              .ifPresent(
+                  (moves || service.scheduling().orElseThrow().prePull() ? pulled : watched)::add);
+        });
     watched.removeAll(pulled);
     return new StandbyImages(
         List.copyOf(pulled),
         List.copyOf(watched),
         credentials.stream()
-            .filter(
-                login ->
-                    pulled.stream().anyMatch(image -> image.registry().equals(login.registry())))
+            .filter(login ->
+                pulled.stream().anyMatch(image -> image.registry().equals(login.registry())))
             .toList());
   }
 }

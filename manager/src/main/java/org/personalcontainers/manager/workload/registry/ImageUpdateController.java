@@ -139,15 +139,14 @@ public final class ImageUpdateController {
         .filter(revision -> revision.stack().compose().contains(AutoUpdate.LABEL))
         .map(ImageUpdater::targets)
         .orElseGet(Map::of)
-        .forEach(
-            (target, services) -> {
-              if (target.settings().isPresent()) {
-                Check check = new Check(target, services);
-                schedule(check, Collections.min(List.of(check.interval, FIRST_CHECK)), 0.5);
-                checks.add(check);
-                services.forEach(service -> images.put(service, target.image()));
-              }
-            });
+        .forEach((target, services) -> {
+          if (target.settings().isPresent()) {
+            Check check = new Check(target, services);
+            schedule(check, Collections.min(List.of(check.interval, FIRST_CHECK)), 0.5);
+            checks.add(check);
+            services.forEach(service -> images.put(service, target.image()));
+          }
+        });
     Set<String> rolledBack = updater.rolledBackDigests();
     ImageUpdateRecord.update(
         context, updater.name(), record -> record.retain(images).withRolledBack(rolledBack));

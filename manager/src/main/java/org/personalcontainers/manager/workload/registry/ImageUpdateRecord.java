@@ -60,15 +60,14 @@ public record ImageUpdateRecord(SortedMap<ServiceName, Finding> findings, List<S
     List<StackList.ImageUpdate> updates = new ArrayList<>();
     for (StackName stack : stacks(documents)) {
       ImageUpdateRecord record = load(documents, stack);
-      record.findings.forEach(
-          (service, finding) ->
-              updates.add(
-                  new StackList.ImageUpdate(
-                      stack,
-                      service,
-                      finding.available(),
-                      finding.available().filter(record::isRolledBack).isPresent(),
-                      finding.error())));
+      record.findings.forEach((service, finding) ->
+          updates.add(
+              new StackList.ImageUpdate(
+                  stack,
+                  service,
+                  finding.available(),
+                  finding.available().filter(record::isRolledBack).isPresent(),
+                  finding.error())));
     }
     return updates;
   }

@@ -54,18 +54,12 @@ public record ImageUpdater(ApiContext context, StackName name) {
     Map<Target, List<ServiceName>> targets = new LinkedHashMap<>();
     RenderedServices.parse(revision.stack().compose()).stream()
         .flatMap(rendered -> rendered.file().services().values().stream())
-        .forEach(
-            service ->
-                ImageReference.parse(service.image())
-                    .filter(ImageReference::hasTag)
-                    .map(
-                        image ->
-                            new Target(image, AutoUpdate.of(service.metadata().deployLabels())))
-                    .ifPresent(
-                        target ->
-                            targets
-                                .computeIfAbsent(target, _ -> new ArrayList<>())
-                                .add(service.name())));
+        .forEach(service ->
+            ImageReference.parse(service.image())
+                .filter(ImageReference::hasTag)
+                .map(image -> new Target(image, AutoUpdate.of(service.metadata().deployLabels())))
+                .ifPresent(target ->
+                    targets.computeIfAbsent(target, _ -> new ArrayList<>()).add(service.name())));
     return targets;
   }
 
@@ -80,10 +74,9 @@ public record ImageUpdater(ApiContext context, StackName name) {
           "deploy an image with a tag");
     }
     Map<ServiceName, ImageReference> images = new TreeMap<>();
-    targets.forEach(
-        (target, services) ->
-            findUpdate(target, services)
-                .ifPresent(image -> services.forEach(service -> images.put(service, image))));
+    targets.forEach((target, services) ->
+        findUpdate(target, services)
+            .ifPresent(image -> services.forEach(service -> images.put(service, image))));
     for (ImageReference image : images.values()) {
       if (isRolledBack(image)) {
         throw ApiException.conflict(
@@ -111,11 +104,10 @@ public record ImageUpdater(ApiContext context, StackName name) {
             && services.stream()
                 .map(service -> current.digest().or(() -> runningDigest(service, current)))
                 // An image that could not be pinned is updated once, but not reported as outdated.
-                .allMatch(
-                    digest ->
-                        digest.isEmpty()
-                            ? target.policy() == UpdatePolicy.NOTIFY
-                            : digest.equals(latest.digest()));
+                .allMatch(digest ->
+                    digest.isEmpty()
+                        ? target.policy() == UpdatePolicy.NOTIFY
+                        : digest.equals(latest.digest()));
     return isCurrent ? Optional.empty() : Optional.of(latest);
   }
 
@@ -186,15 +178,13 @@ public record ImageUpdater(ApiContext context, StackName name) {
       StackRevision revision, Map<ServiceName, ImageReference> updates) {
     Map<ServiceName, String> stored = revision.renderedServices().images();
     Map<ServiceName, ServiceOverride> digests = new TreeMap<>();
-    updates.forEach(
-        (service, update) ->
-            Optional.ofNullable(stored.get(service))
-                .flatMap(ImageReference::parse)
-                .filter(image -> image.digest().isEmpty() && image.tag().equals(update.tag()))
-                .flatMap(
-                    image ->
-                        runningDigest(service, image).map(digest -> image.value() + "@" + digest))
-                .ifPresent(image -> digests.put(service, ServiceOverride.ofImage(image))));
+    updates.forEach((service, update) ->
+        Optional.ofNullable(stored.get(service))
+            .flatMap(ImageReference::parse)
+            .filter(image -> image.digest().isEmpty() && image.tag().equals(update.tag()))
+            .flatMap(
+                image -> runningDigest(service, image).map(digest -> image.value() + "@" + digest))
+            .ifPresent(image -> digests.put(service, ServiceOverride.ofImage(image))));
     return digests;
   }
 
@@ -238,13 +228,8 @@ public record ImageUpdater(ApiContext context, StackName name) {
 
   private static Set<String> digests(StackRevision revision) {
     return revision.overrides().values().stream()
-        .flatMap(
-            change ->
-                change
-                    .image()
-                    .flatMap(ImageReference::parse)
-                    .flatMap(ImageReference::digest)
-                    .stream())
+        .flatMap(change ->
+            change.image().flatMap(ImageReference::parse).flatMap(ImageReference::digest).stream())
         .collect(Collectors.toSet());
   }
 }

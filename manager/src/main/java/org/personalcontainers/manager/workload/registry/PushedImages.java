@@ -60,9 +60,8 @@ public record PushedImages(ApiContext context) {
     return new ImageList(
         load(List.of()),
         context.state().stacks().keySet().stream()
-            .flatMap(
-                name ->
-                    Stream.concat(stacks.revisions(name).stream(), stacks.pending(name).stream()))
+            .flatMap(name ->
+                Stream.concat(stacks.revisions(name).stream(), stacks.pending(name).stream()))
             .filter(revision -> revision.stack().compose().contains(PushedImage.REGISTRY))
             .flatMap(revision -> revision.renderedServices().images().values().stream())
             .filter(PushedImage::isPushed)

@@ -112,10 +112,9 @@ public final class RegistryController {
     for (ServiceStatus service : services) {
       Optional<Inspection> due =
           failedImage(service)
-              .map(
-                  image ->
-                      new RegistryRequest.Inspect(
-                          image, RegistryCredential.find(credentials, image.value())))
+              .map(image ->
+                  new RegistryRequest.Inspect(
+                      image, RegistryCredential.find(credentials, image.value())))
               .map(request -> new Inspection(request, isPullError(service), managers))
               .filter(inspection -> !inspected.containsKey(inspection));
       if (due.isPresent()) {

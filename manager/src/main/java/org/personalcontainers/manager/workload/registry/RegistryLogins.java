@@ -107,11 +107,9 @@ public record RegistryLogins(ApiContext context) {
     checkNotFromStack(registry);
     StoredDocument stored =
         find(registry)
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "not logged in to " + registry,
-                        "to list registries, run: pcctl registry ls"));
+            .orElseThrow(() ->
+                ApiException.notFound(
+                    "not logged in to " + registry, "to list registries, run: pcctl registry ls"));
     if (!request.isDryRun()) {
       context.write(new DocumentWrite.Delete(stored.name(), stored.revision()));
       context.recordEvent(

@@ -45,26 +45,24 @@ final class StackRegistryLogins {
         declared.remove(host);
       }
     }
-    declared.forEach(
-        (host, login) -> {
-          context.write(login.write(revision(host)));
-          recordEvent(EventType.REGISTRY_LOGIN, login, "logged in to registry ");
-        });
+    declared.forEach((host, login) -> {
+      context.write(login.write(revision(host)));
+      recordEvent(EventType.REGISTRY_LOGIN, login, "logged in to registry ");
+    });
     synchronizedStacks = Optional.of(stacks);
   }
 
   private Map<RegistryHost, RegistryLoginRecord> declared(
       SortedMap<StackName, DesiredStack> stacks) {
     Map<RegistryHost, RegistryLoginRecord> logins = new TreeMap<>();
-    stacks.forEach(
-        (name, desired) -> {
-          if (desired instanceof DesiredStack.Running run) {
-            StackRepository.of(context)
-                .current(name, run.content())
-                .flatMap(revision -> revision.registryLogin(name))
-                .ifPresent(login -> logins.putIfAbsent(login.registry(), toRecord(name, login)));
-          }
-        });
+    stacks.forEach((name, desired) -> {
+      if (desired instanceof DesiredStack.Running run) {
+        StackRepository.of(context)
+            .current(name, run.content())
+            .flatMap(revision -> revision.registryLogin(name))
+            .ifPresent(login -> logins.putIfAbsent(login.registry(), toRecord(name, login)));
+      }
+    });
     return logins;
   }
 

@@ -71,11 +71,10 @@ public final class JobController {
         list(stack).jobs().stream()
             .filter(it -> it.service().equals(service))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiException.notFound(
-                        "stack %s has no scheduled job %s".formatted(stack, service),
-                        "to list its jobs, run: pcctl stack jobs " + stack));
+            .orElseThrow(() ->
+                ApiException.notFound(
+                    "stack %s has no scheduled job %s".formatted(stack, service),
+                    "to list its jobs, run: pcctl stack jobs " + stack));
     if (!isRunning(stack)) {
       throw ApiException.conflict("stack " + stack + " is stopped", "start it first");
     }
@@ -166,27 +165,18 @@ public final class JobController {
     if (!stacks.equals(parsed)) {
       List<Job> jobs = new ArrayList<>();
       var running = StackRepository.of(context).running(stacks);
-      running.forEach(
-          (stack, revision) -> {
-            if (revision.stack().compose().contains(JobSchedule.LABEL)) {
-              revision
-                  .renderedServices()
-                  .file()
-                  .services()
-                  .forEach(
-                      (name, service) ->
-                          JobSchedule.of(service)
-                              .ifPresent(
-                                  schedule ->
-                                      jobs.add(
-                                          new Job(
-                                              stack,
-                                              name,
-                                              schedule,
-                                              Optional.empty(),
-                                              List.of()))));
-            }
-          });
+      running.forEach((stack, revision) -> {
+        if (revision.stack().compose().contains(JobSchedule.LABEL)) {
+          revision
+              .renderedServices()
+              .file()
+              .services()
+              .forEach((name, service) ->
+                  JobSchedule.of(service)
+                      .ifPresent(schedule ->
+                          jobs.add(new Job(stack, name, schedule, Optional.empty(), List.of()))));
+        }
+      });
       declared = jobs;
       parsed = stacks;
     }
@@ -275,18 +265,15 @@ public final class JobController {
     }
     document(before.stack()).write(documents, new JobList(all)).ifPresent(context::write);
     after.runs().stream()
-        .filter(
-            run ->
-                !run.isActive() && run.state() != State.SUCCEEDED && !before.runs().contains(run))
-        .forEach(
-            run ->
-                context
-                    .eventLog()
-                    .record(
-                        EventType.JOB_RUN_FAILED,
-                        EventSubject.Kind.STACK.named(after.stack()),
-                        "job %s, run of %s: %s"
-                            .formatted(after.service(), run.time(), run.message())));
+        .filter(run ->
+            !run.isActive() && run.state() != State.SUCCEEDED && !before.runs().contains(run))
+        .forEach(run ->
+            context
+                .eventLog()
+                .record(
+                    EventType.JOB_RUN_FAILED,
+                    EventSubject.Kind.STACK.named(after.stack()),
+                    "job %s, run of %s: %s".formatted(after.service(), run.time(), run.message())));
     return after;
   }
 }

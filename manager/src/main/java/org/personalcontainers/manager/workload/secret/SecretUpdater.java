@@ -79,12 +79,11 @@ public record SecretUpdater(ApiContext context, SecretName name) {
       new StackStateLookup(context, stack).checkObserved();
     }
     SetSecretChange change = new SetSecretChange(stored, record, preview);
-    context.changeReadingStore(
-        state -> {
-          // A stack can have started to use the secret since the first check.
-          authorizeSet(precondition, apiRequest);
-          return change.apply(state);
-        });
+    context.changeReadingStore(state -> {
+      // A stack can have started to use the secret since the first check.
+      authorizeSet(precondition, apiRequest);
+      return change.apply(state);
+    });
     return change.rollout.toResponse(Outcome.CHANGED);
   }
 
@@ -270,17 +269,15 @@ public record SecretUpdater(ApiContext context, SecretName name) {
       SecretUsage.of(context, state)
           .of(secret)
           .revisions()
-          .forEach(
-              (stack, used) ->
-                  updated
-                      .resolveSecrets(stack, used)
-                      .map(StackStateLookup::checkSize)
-                      .ifPresent(f -> all.put(stack, f)));
+          .forEach((stack, used) ->
+              updated
+                  .resolveSecrets(stack, used)
+                  .map(StackStateLookup::checkSize)
+                  .ifPresent(f -> all.put(stack, f)));
       SortedMap<StackName, DesiredStack.Running> redeployed = new TreeMap<>();
-      all.forEach(
-          (stack, resolvedStack) ->
-              redeploy(StackRevisionRetention.of(context, state, stack), resolvedStack)
-                  .ifPresent(run -> redeployed.put(stack, run)));
+      all.forEach((stack, resolvedStack) ->
+          redeploy(StackRevisionRetention.of(context, state, stack), resolvedStack)
+              .ifPresent(run -> redeployed.put(stack, run)));
       return new SecretRollout(state, secret, all, redeployed);
     }
 
@@ -293,20 +290,19 @@ public record SecretUpdater(ApiContext context, SecretName name) {
       return retention
           .desiredRunning()
           .filter(_ -> !retention.hasFailed())
-          .map(
-              run ->
-                  new DesiredStack.Running(
-                      resolvedStack.stack().content(),
-                      resolvedStack.services(),
-                      run.since(),
-                      run.settings(),
-                      retention.lastRunRevision(),
-                      Optional.of(gate(run)),
-                      run.earlierUpdates(),
-                      run.blockVolumes(),
-                      run.dependencies(),
-                      run.hostAccess(),
-                      run.ingressNetwork()))
+          .map(run ->
+              new DesiredStack.Running(
+                  resolvedStack.stack().content(),
+                  resolvedStack.services(),
+                  run.since(),
+                  run.settings(),
+                  retention.lastRunRevision(),
+                  Optional.of(gate(run)),
+                  run.earlierUpdates(),
+                  run.blockVolumes(),
+                  run.dependencies(),
+                  run.hostAccess(),
+                  run.ingressNetwork()))
           .map(run -> retention.observed().map(stack -> stack.startDeployment(run)).orElse(run));
     }
 
@@ -320,10 +316,9 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     /** Returns the cluster state with the new desired state of the affected stacks. */
     ClusterState updatedState() {
       SortedMap<StackName, DesiredStack> desiredStacks = new TreeMap<>(state.stacks());
-      resolved.forEach(
-          (stack, resolvedStack) ->
-              desiredStacks.computeIfPresent(
-                  stack, (_, desired) -> StackStateLookup.withContent(desired, resolvedStack)));
+      resolved.forEach((stack, resolvedStack) ->
+          desiredStacks.computeIfPresent(
+              stack, (_, desired) -> StackStateLookup.withContent(desired, resolvedStack)));
       desiredStacks.putAll(redeployed);
       return state.withStacks(desiredStacks);
     }
@@ -335,17 +330,16 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     SetSecretResult toResponse(Outcome outcome) {
       List<SetSecretResult.UpdatedStack> updated = new ArrayList<>();
       List<StackName> deferred = new ArrayList<>();
-      resolved.forEach(
-          (stack, resolvedStack) -> {
-            if (redeployed.containsKey(stack)
-                && state.stacks().get(stack) instanceof DesiredStack.Running run) {
-              updated.add(
-                  new SetSecretResult.UpdatedStack(
-                      stack, resolvedStack.stack().content(), changedServices(run, resolvedStack)));
-            } else {
-              deferred.add(stack);
-            }
-          });
+      resolved.forEach((stack, resolvedStack) -> {
+        if (redeployed.containsKey(stack)
+            && state.stacks().get(stack) instanceof DesiredStack.Running run) {
+          updated.add(
+              new SetSecretResult.UpdatedStack(
+                  stack, resolvedStack.stack().content(), changedServices(run, resolvedStack)));
+        } else {
+          deferred.add(stack);
+        }
+      });
       return new SetSecretResult(secret, outcome, updated, deferred);
     }
 

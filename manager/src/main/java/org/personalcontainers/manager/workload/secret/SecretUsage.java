@@ -32,11 +32,10 @@ public record SecretUsage(
     SortedMap<StackName, StackRevision> revisions = new TreeMap<>();
     state
         .stacks()
-        .forEach(
-            (stack, desired) ->
-                StackStateLookup.content(desired)
-                    .flatMap(content -> stackRepository.current(stack, content))
-                    .ifPresent(revision -> revisions.put(stack, revision)));
+        .forEach((stack, desired) ->
+            StackStateLookup.content(desired)
+                .flatMap(content -> stackRepository.current(stack, content))
+                .ifPresent(revision -> revisions.put(stack, revision)));
     return new SecretUsage(
         revisions, FallbackRevisions.of(context.planningInput(state)).revisions(stackRepository));
   }

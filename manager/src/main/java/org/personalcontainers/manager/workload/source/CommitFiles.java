@@ -72,21 +72,20 @@ final class CommitFiles {
   Optional<byte[]> read(LocalFilePath path) {
     return find(path)
         .filter(GitClone.Entry::isFile)
-        .map(
-            file -> {
-              bytes += file.size();
-              if (file.size() > MAX_FILE_BYTES || bytes > 2L * MAX_FILE_BYTES) {
-                throw new InvalidValueException(
-                    path + " is too large",
-                    "keep each file below 1 MiB and a stack below 2 MiB, and copy others with pcctl stack cp");
-              }
-              countRead();
-              try {
-                return git.read(file);
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        .map(file -> {
+          bytes += file.size();
+          if (file.size() > MAX_FILE_BYTES || bytes > 2L * MAX_FILE_BYTES) {
+            throw new InvalidValueException(
+                path + " is too large",
+                "keep each file below 1 MiB and a stack below 2 MiB, and copy others with pcctl stack cp");
+          }
+          countRead();
+          try {
+            return git.read(file);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   private void countRead() {

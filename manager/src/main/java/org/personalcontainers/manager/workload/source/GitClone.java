@@ -184,14 +184,13 @@ final class GitClone {
     Stream.of(listing.split("\0", -1))
         .map(ENTRY::matcher)
         .filter(Matcher::matches)
-        .forEach(
-            it ->
-                entries.put(
-                    it.group(4),
-                    new Entry(
-                        it.group(1),
-                        it.group(2),
-                        it.group(3).equals("-") ? 0 : Long.parseLong(it.group(3)))));
+        .forEach(it ->
+            entries.put(
+                it.group(4),
+                new Entry(
+                    it.group(1),
+                    it.group(2),
+                    it.group(3).equals("-") ? 0 : Long.parseLong(it.group(3)))));
     return entries;
   }
 

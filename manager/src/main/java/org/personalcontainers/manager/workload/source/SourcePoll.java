@@ -98,12 +98,11 @@ record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock de
     source
         .status()
         .stacks()
-        .forEach(
-            (name, stack) -> {
-              if (!composeFiles.containsKey(name) && stack.state() != State.MISSING) {
-                replace(name, Optional.of(stack), missing(name, stack, commit));
-              }
-            });
+        .forEach((name, stack) -> {
+          if (!composeFiles.containsKey(name) && stack.state() != State.MISSING) {
+            replace(name, Optional.of(stack), missing(name, stack, commit));
+          }
+        });
   }
 
   /** The cause can be in the cluster, such as a secret that is not set yet. */
@@ -229,18 +228,16 @@ record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock de
   private Optional<SourceList.Stack> missing(
       String directory, SourceList.Stack before, String commit) {
     return InvalidValueException.ifValid(() -> new StackName(directory))
-        .filter(
-            name ->
-                before.state().isAttached()
-                    && new StackStateLookup(context, name).currentContent().isPresent())
-        .map(
-            name ->
-                SourceList.Stack.of(State.MISSING, commit)
-                    .with(
-                        State.MISSING,
-                        "its directory is gone, and nothing was removed",
-                        "restore the directory; or, to remove the stack, run: pcctl source detach %s %s && pcctl stack rm %2$s"
-                            .formatted(source.name(), name)));
+        .filter(name ->
+            before.state().isAttached()
+                && new StackStateLookup(context, name).currentContent().isPresent())
+        .map(name ->
+            SourceList.Stack.of(State.MISSING, commit)
+                .with(
+                    State.MISSING,
+                    "its directory is gone, and nothing was removed",
+                    "restore the directory; or, to remove the stack, run: pcctl source detach %s %s && pcctl stack rm %2$s"
+                        .formatted(source.name(), name)));
   }
 
   /** Updates the stacks whose deployment has not passed its health check. It runs no git. */
@@ -248,17 +245,15 @@ record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock de
     source
         .status()
         .stacks()
-        .forEach(
-            (name, stack) -> {
-              if (stack.state() == State.DEPLOYING || stack.state() == State.FAILED) {
-                replace(
-                    name,
-                    Optional.of(stack),
-                    Optional.of(
-                        new SourceStackDeployer(context, source, new StackName(name))
-                            .follow(stack)));
-              }
-            });
+        .forEach((name, stack) -> {
+          if (stack.state() == State.DEPLOYING || stack.state() == State.FAILED) {
+            replace(
+                name,
+                Optional.of(stack),
+                Optional.of(
+                    new SourceStackDeployer(context, source, new StackName(name)).follow(stack)));
+          }
+        });
   }
 
   /** Does nothing if an admin has attached or detached the stack in the meantime. */

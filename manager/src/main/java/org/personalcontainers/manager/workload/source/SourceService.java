@@ -199,11 +199,10 @@ public record SourceService(ApiContext context) {
   private static SourceList.Stack requireDirectory(SourceRecord source, StackName stack) {
     return source
         .stack(stack.value())
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "source \"%s\" has no directory \"%s\"".formatted(source.name(), stack),
-                    "to list its stacks, run: pcctl source ls"));
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "source \"%s\" has no directory \"%s\"".formatted(source.name(), stack),
+                "to list its stacks, run: pcctl source ls"));
   }
 
   private SourceList.Source change(

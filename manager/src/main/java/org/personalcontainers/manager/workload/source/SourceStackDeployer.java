@@ -137,13 +137,12 @@ record SourceStackDeployer(ApiContext context, SourceRecord source, StackName na
           request, EventType.STACK_DEPLOYED, subject, "deployed stack " + name + " from " + cause);
       result
           .notices()
-          .forEach(
-              notice ->
-                  context.recordEvent(
-                      request,
-                      EventType.SOURCE_DEPLOYMENT_WARNING,
-                      subject,
-                      notice.replace("\n", "; ")));
+          .forEach(notice ->
+              context.recordEvent(
+                  request,
+                  EventType.SOURCE_DEPLOYMENT_WARNING,
+                  subject,
+                  notice.replace("\n", "; ")));
       return number.get();
     } catch (RolledBackException e) {
       return e.revision;

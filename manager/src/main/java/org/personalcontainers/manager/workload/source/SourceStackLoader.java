@@ -133,11 +133,10 @@ record SourceStackLoader(CommitFiles commit, LocalFilePath directory, VariableVa
           source,
           new DeployStackRequest.BindSource(
               entry
-                  .map(
-                      it ->
-                          it.isExecutable()
-                              ? DeployStackRequest.SourceType.EXECUTABLE_FILE
-                              : DeployStackRequest.SourceType.FILE)
+                  .map(it ->
+                      it.isExecutable()
+                          ? DeployStackRequest.SourceType.EXECUTABLE_FILE
+                          : DeployStackRequest.SourceType.FILE)
                   .orElse(DeployStackRequest.SourceType.NONE),
               entry.flatMap(_ -> commit.read(path)).map(GzipCodec::encode)));
     }

@@ -97,15 +97,13 @@ public final class BackupCoverage {
       Optional<BackupPart.Dump> dump =
           labels
               .database()
-              .filter(
-                  engine ->
-                      dumps
-                          && !optsOut
-                          && engine.isDataDirectory(
-                              source.target(), rendered.environment(service.name())))
-              .map(
-                  engine ->
-                      new BackupPart.Dump(service.name(), Optional.of(engine), labels.dump()));
+              .filter(engine ->
+                  dumps
+                      && !optsOut
+                      && engine.isDataDirectory(
+                          source.target(), rendered.environment(service.name())))
+              .map(engine ->
+                  new BackupPart.Dump(service.name(), Optional.of(engine), labels.dump()));
       if (location.isPresent() && other.isEmpty() && !optsOut) {
         parts.add(
             new BackupPart(
@@ -116,15 +114,13 @@ public final class BackupCoverage {
       } else {
         dump.ifPresent(_ -> parts.add(new BackupPart(name, Optional.empty(), List.of(), dump)));
         other
-            .map(
-                user ->
-                    "stack "
-                        + user
-                        + " uses it too, so it is in the backup of that stack or of the cluster")
-            .or(
-                () ->
-                    (location.isEmpty() ? whyNot(source) : Optional.of(OPTED_OUT))
-                        .map(reason -> optsOut ? OPTED_OUT : reason))
+            .map(user ->
+                "stack "
+                    + user
+                    + " uses it too, so it is in the backup of that stack or of the cluster")
+            .or(() ->
+                (location.isEmpty() ? whyNot(source) : Optional.of(OPTED_OUT))
+                    .map(reason -> optsOut ? OPTED_OUT : reason))
             .ifPresent(reason -> missing.add(new NotCovered(Optional.of(stack), name, reason)));
       }
     }
@@ -161,10 +157,9 @@ public final class BackupCoverage {
                           ? " is on a NAS share"
                           : " is outside the shared volume"))
               .filter(_ -> !path.matches(SYSTEM_PATHS))
-              .filter(
-                  _ ->
-                      data.state().spec().storage().sharedVolumes().stream()
-                          .noneMatch(it -> Path.of(path).startsWith(it.mount().value())));
+              .filter(_ ->
+                  data.state().spec().storage().sharedVolumes().stream()
+                      .noneMatch(it -> Path.of(path).startsWith(it.mount().value())));
       case ServiceMount.LocalBind _, ServiceMount.Ephemeral _ -> Optional.empty();
     };
   }
@@ -193,14 +188,10 @@ public final class BackupCoverage {
   public Stream<StackName> otherUsers(StackName stack, DataLocation location) {
     return uses.stream()
         .filter(use -> !use.stack().equals(stack))
-        .filter(
-            use ->
-                location instanceof DataLocation.Shared shared
-                    ? use.mount()
-                        .directory()
-                        .filter(path -> path.isWithin(shared.path()))
-                        .isPresent()
-                    : data.location(use.mount()).equals(Optional.of(location)))
+        .filter(use ->
+            location instanceof DataLocation.Shared shared
+                ? use.mount().directory().filter(path -> path.isWithin(shared.path())).isPresent()
+                : data.location(use.mount()).equals(Optional.of(location)))
         .map(StackData.Use::stack);
   }
 
@@ -211,16 +202,14 @@ public final class BackupCoverage {
     }
     Optional<StackName> owner =
         uses.stream()
-            .filter(
-                use ->
-                    LocalBindPlan.directory(data.state().spec(), use.stack())
-                        .filter(
-                            own ->
-                                use.mount()
-                                    .directory()
-                                    .filter(it -> it.isWithin(own) && path.isWithin(it))
-                                    .isPresent())
-                        .isPresent())
+            .filter(use ->
+                LocalBindPlan.directory(data.state().spec(), use.stack())
+                    .filter(own ->
+                        use.mount()
+                            .directory()
+                            .filter(it -> it.isWithin(own) && path.isWithin(it))
+                            .isPresent())
+                    .isPresent())
             .map(StackData.Use::stack)
             .findFirst();
     return owner.isPresent()

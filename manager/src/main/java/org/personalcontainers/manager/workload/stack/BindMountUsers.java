@@ -17,9 +17,8 @@ public final class BindMountUsers {
   /** Returns the services of a stack that bind-mount one of the directories or a path in it. */
   public static List<ServiceName> in(RenderedStack stack, Collection<HostPath> directories) {
     return ComposeYaml.services(stack)
-        .filter(
-            service ->
-                service.resources().mounts().stream().anyMatch(mount -> isIn(mount, directories)))
+        .filter(service ->
+            service.resources().mounts().stream().anyMatch(mount -> isIn(mount, directories)))
         .map(ComposeService::name)
         .toList();
   }

@@ -40,24 +40,22 @@ public record FallbackRevisions(SortedMap<StackName, Fallback> all) {
   public static FallbackRevisions of(PlanningInput input) {
     SortedMap<StackName, Fallback> all = new TreeMap<>();
     observedStacks(input)
-        .forEach(
-            (name, running) -> {
-              if (input.stacks().get(name) instanceof DesiredStack.Running run
-                  && !isRolledOut(running, run)) {
-                all.put(name, new Fallback(SettledStack.of(running), run.lastGoodRevision()));
-              }
-            });
+        .forEach((name, running) -> {
+          if (input.stacks().get(name) instanceof DesiredStack.Running run
+              && !isRolledOut(running, run)) {
+            all.put(name, new Fallback(SettledStack.of(running), run.lastGoodRevision()));
+          }
+        });
     return new FallbackRevisions(all);
   }
 
   /** Returns the fallback revisions that are still stored. */
   public SortedMap<StackName, StackRevision> revisions(StackRepository stackRepository) {
     SortedMap<StackName, StackRevision> revisions = new TreeMap<>();
-    all.forEach(
-        (stack, fallback) ->
-            fallback
-                .revision(stackRepository, stack)
-                .ifPresent(revision -> revisions.put(stack, revision)));
+    all.forEach((stack, fallback) ->
+        fallback
+            .revision(stackRepository, stack)
+            .ifPresent(revision -> revisions.put(stack, revision)));
     return revisions;
   }
 
@@ -67,10 +65,9 @@ public record FallbackRevisions(SortedMap<StackName, Fallback> all) {
 
   private static boolean isRolledOut(StackStatus running, DesiredStack.Running run) {
     return running.services().entrySet().stream()
-        .allMatch(
-            service ->
-                isRolledOut(
-                    service.getValue(), Optional.ofNullable(run.services().get(service.getKey()))));
+        .allMatch(service ->
+            isRolledOut(
+                service.getValue(), Optional.ofNullable(run.services().get(service.getKey()))));
   }
 
   private static boolean isRolledOut(ServiceStatus running, Optional<ContentHash> desiredContent) {

@@ -36,10 +36,9 @@ public record IngressNetworkAssignments(StackRepository repository) {
     // One commit can deploy several stacks, whose assignments are not stored yet.
     List<Integer> running =
         desired.entrySet().stream()
-            .filter(
-                other ->
-                    !other.getKey().equals(stack)
-                        && !StackCatalogue.INGRESS_STACKS.contains(other.getKey()))
+            .filter(other ->
+                !other.getKey().equals(stack)
+                    && !StackCatalogue.INGRESS_STACKS.contains(other.getKey()))
             .flatMap(other -> IngressNetworks.usedBy(other.getKey(), other.getValue()).stream())
             .toList();
     List<Integer> candidates =
@@ -50,20 +49,16 @@ public record IngressNetworkAssignments(StackRepository repository) {
     return candidates.stream()
         .filter(number -> isAssignedTo(stack, number))
         .findFirst()
-        .or(
-            () ->
-                candidates.stream()
-                    .filter(number -> !isTaken(stack, number))
-                    .min(
-                        Comparator.<Integer>comparingInt(number -> Math.max(number, attached))
-                            .thenComparingLong(this::revision)))
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "all "
-                        + IngressNetworks.MAX_POOL_SIZE
-                        + " networks for isolated stacks are in use",
-                    "remove a stack, or name the network proxy_traefik in the compose file"));
+        .or(() ->
+            candidates.stream()
+                .filter(number -> !isTaken(stack, number))
+                .min(
+                    Comparator.<Integer>comparingInt(number -> Math.max(number, attached))
+                        .thenComparingLong(this::revision)))
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "all " + IngressNetworks.MAX_POOL_SIZE + " networks for isolated stacks are in use",
+                "remove a stack, or name the network proxy_traefik in the compose file"));
   }
 
   /**
@@ -82,13 +77,12 @@ public record IngressNetworkAssignments(StackRepository repository) {
   /** Returns the assignment that must be stored with a revision. */
   public List<DocumentWrite> writes(StackName stack, RenderedStack rendered) {
     return number(stack, rendered).filter(number -> !isAssignedTo(stack, number)).stream()
-        .<DocumentWrite>map(
-            number ->
-                new DocumentWrite.Put(
-                    DocumentName.of(KIND, number),
-                    revision(number),
-                    DocumentContent.of(
-                        JsonCodec.stored(Assignment.class).write(new Assignment(stack)))))
+        .<DocumentWrite>map(number ->
+            new DocumentWrite.Put(
+                DocumentName.of(KIND, number),
+                revision(number),
+                DocumentContent.of(
+                    JsonCodec.stored(Assignment.class).write(new Assignment(stack)))))
         .toList();
   }
 
@@ -104,9 +98,8 @@ public record IngressNetworkAssignments(StackRepository repository) {
 
   private Optional<StackName> holder(int number) {
     return Optional.ofNullable(repository.documents().get(DocumentName.of(KIND, number)))
-        .map(
-            document ->
-                JsonCodec.stored(Assignment.class).read(document.content().bytes()).stack());
+        .map(document ->
+            JsonCodec.stored(Assignment.class).read(document.content().bytes()).stack());
   }
 
   private long revision(int number) {

@@ -60,11 +60,10 @@ public final class LocalBindPlan {
           request
               .binds()
               .map(binds -> binds.get(path))
-              .orElseThrow(
-                  () ->
-                      ApiException.badRequest(
-                          "the request does not describe bind mount source " + path,
-                          "check that pcctl and the manager have the same version"));
+              .orElseThrow(() ->
+                  ApiException.badRequest(
+                      "the request does not describe bind mount source " + path,
+                      "check that pcctl and the manager have the same version"));
       if (source.type() == SourceType.NONE
           && previous
               .filter(old -> old.renderedServices().file().configs().containsKey(path.configKey()))
@@ -136,10 +135,9 @@ public final class LocalBindPlan {
     List<BindMapping> kept = mappings(placed);
     return mappings.stream()
         .filter(mapping -> mapping.action() == BindMapping.Action.UPLOAD && !kept.contains(mapping))
-        .map(
-            mapping ->
-                "%s is not uploaded, because the stack has a volume for it; to copy files there, use pcctl stack cp"
-                    .formatted(mapping.source()))
+        .map(mapping ->
+            "%s is not uploaded, because the stack has a volume for it; to copy files there, use pcctl stack cp"
+                .formatted(mapping.source()))
         .toList();
   }
 
@@ -176,12 +174,11 @@ public final class LocalBindPlan {
 
   public static VolumeSpec volume(ClusterSpec spec) {
     return findVolume(spec)
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "a relative bind mount or a shared volume needs a cluster volume with the standard directories,"
-                        + " and cluster.yml has none",
-                    "use an absolute path that exists on the nodes, or add a volume under storage:"
-                        + " pcctl cluster edit"));
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "a relative bind mount or a shared volume needs a cluster volume with the standard directories,"
+                    + " and cluster.yml has none",
+                "use an absolute path that exists on the nodes, or add a volume under storage:"
+                    + " pcctl cluster edit"));
   }
 }

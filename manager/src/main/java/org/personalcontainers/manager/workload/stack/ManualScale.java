@@ -20,16 +20,15 @@ public record ManualScale(ServiceName service, int deployed, int actual) {
     List<ManualScale> found = new ArrayList<>();
     observed
         .services()
-        .forEach(
-            (service, status) -> {
-              Optional<Integer> deployed = file.replicas(service);
-              if (status.content().equals(Optional.ofNullable(desired.services().get(service)))
-                  && deployed.isPresent()
-                  && status.replicas().isPresent()
-                  && !deployed.equals(status.replicas())) {
-                found.add(new ManualScale(service, deployed.get(), status.replicas().get()));
-              }
-            });
+        .forEach((service, status) -> {
+          Optional<Integer> deployed = file.replicas(service);
+          if (status.content().equals(Optional.ofNullable(desired.services().get(service)))
+              && deployed.isPresent()
+              && status.replicas().isPresent()
+              && !deployed.equals(status.replicas())) {
+            found.add(new ManualScale(service, deployed.get(), status.replicas().get()));
+          }
+        });
     return found;
   }
 

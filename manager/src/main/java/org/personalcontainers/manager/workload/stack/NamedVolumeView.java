@@ -28,13 +28,11 @@ public record NamedVolumeView(ApiContext context) {
     List<NamedVolume> volumes = new ArrayList<>(blockVolumes(input));
     // Docker keeps the volume that binds a block volume, also after that is deleted. It has no
     // data.
-    reported.forEach(
-        (node, found) ->
-            found.volumes().stream()
-                .filter(
-                    volume ->
-                        volume.local() || !volume.name().endsWith(BlockVolumeName.DOCKER_SUFFIX))
-                .forEach(volume -> volumes.add(describe(node, volume, pins))));
+    reported.forEach((node, found) ->
+        found.volumes().stream()
+            .filter(
+                volume -> volume.local() || !volume.name().endsWith(BlockVolumeName.DOCKER_SUFFIX))
+            .forEach(volume -> volumes.add(describe(node, volume, pins))));
     for (VolumePins.Pin pin : pins) {
       if (!reported.containsKey(pin.node()) && input.spec().nodes().containsKey(pin.node())) {
         volumes.add(
@@ -78,9 +76,8 @@ public record NamedVolumeView(ApiContext context) {
               .findFirst();
       return spec.flatMap(volume -> input.volume(volume.name()))
           .map(volume -> volume.bricks().subList(0, volume.bricks().size() - volume.arbiters()))
-          .map(
-              bricks ->
-                  new Copies(bricks.size(), (int) bricks.stream().filter(Brick::isOnline).count()))
+          .map(bricks ->
+              new Copies(bricks.size(), (int) bricks.stream().filter(Brick::isOnline).count()))
           .orElse(new Copies(spec.map(VolumeSpec::replicas).orElse(1), 0));
     }
   }
@@ -131,13 +128,11 @@ public record NamedVolumeView(ApiContext context) {
         node,
         volume
             .stack()
-            .or(
-                () ->
-                    pins.stream()
-                        .filter(
-                            pin -> pin.volume().equals(volume.name()) && pin.node().equals(node))
-                        .map(pin -> pin.stack().value())
-                        .findFirst()),
+            .or(() ->
+                pins.stream()
+                    .filter(pin -> pin.volume().equals(volume.name()) && pin.node().equals(node))
+                    .map(pin -> pin.stack().value())
+                    .findFirst()),
         volume.sizeBytes(),
         volume.inUse() ? NamedState.IN_USE : NamedState.UNUSED);
   }

@@ -38,9 +38,8 @@ public record SettledStack(SortedMap<ServiceName, ContentHash> services) {
     SortedMap<ServiceName, ContentHash> contents = new TreeMap<>();
     stack
         .services()
-        .forEach(
-            (service, found) ->
-                found.content().ifPresent(content -> contents.put(service, content)));
+        .forEach((service, found) ->
+            found.content().ifPresent(content -> contents.put(service, content)));
     return contents;
   }
 }

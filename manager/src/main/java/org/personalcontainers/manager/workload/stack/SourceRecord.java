@@ -78,10 +78,9 @@ public record SourceRecord(
   public static SourceRecord require(
       SortedMap<DocumentName, StoredDocument> documents, SourceName name) {
     return find(documents, name)
-        .orElseThrow(
-            () ->
-                ApiException.notFound(
-                    "source \"" + name + "\" not found", ApiParameters.SOURCE.remedy()));
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "source \"" + name + "\" not found", ApiParameters.SOURCE.remedy()));
   }
 
   /** Returns the source to which the stack is attached. */

@@ -35,21 +35,20 @@ public record StackData(ClusterState state, StackRepository repository) {
     List<Use> uses = new ArrayList<>();
     state
         .stacks()
-        .forEach(
-            (stack, desired) -> {
-              List<StackRevision> revisions = new ArrayList<>();
-              StackStateLookup.content(desired)
-                  .flatMap(content -> repository.current(stack, content))
-                  .ifPresent(revisions::add);
-              if (desired instanceof DesiredStack.Running run && !run.hasPassed()) {
-                Stream.of(run.lastGoodRevision(), run.gate().flatMap(HealthGate::fallback))
-                    .flatMap(number -> number.flatMap(it -> repository.find(stack, it)).stream())
-                    .forEach(revisions::add);
-              }
-              revisions.stream()
-                  .flatMap(revision -> NamedVolumes.mounts(revision.stack(), stack).stream())
-                  .forEach(mount -> uses.add(new Use(stack, mount)));
-            });
+        .forEach((stack, desired) -> {
+          List<StackRevision> revisions = new ArrayList<>();
+          StackStateLookup.content(desired)
+              .flatMap(content -> repository.current(stack, content))
+              .ifPresent(revisions::add);
+          if (desired instanceof DesiredStack.Running run && !run.hasPassed()) {
+            Stream.of(run.lastGoodRevision(), run.gate().flatMap(HealthGate::fallback))
+                .flatMap(number -> number.flatMap(it -> repository.find(stack, it)).stream())
+                .forEach(revisions::add);
+          }
+          revisions.stream()
+              .flatMap(revision -> NamedVolumes.mounts(revision.stack(), stack).stream())
+              .forEach(mount -> uses.add(new Use(stack, mount)));
+        });
     return uses;
   }
 
@@ -57,10 +56,9 @@ public record StackData(ClusterState state, StackRepository repository) {
   public List<Use> find(String name) {
     Optional<DataLocation> directory = directory(name);
     return uses().stream()
-        .filter(
-            use ->
-                use.mount().volume().equals(name)
-                    || (directory.isPresent() && directory.equals(location(use.mount()))))
+        .filter(use ->
+            use.mount().volume().equals(name)
+                || (directory.isPresent() && directory.equals(location(use.mount()))))
         .toList();
   }
 

@@ -96,10 +96,8 @@ public record StackFileWriter(ApiContext context) {
           context
               .cluster()
               .change(
-                  StateChangeRequest.readingStore(
-                      state ->
-                          new Proposal.Accepted(
-                              state, unused().stream().limit(MAX_WRITES).toList())));
+                  StateChangeRequest.readingStore(state ->
+                      new Proposal.Accepted(state, unused().stream().limit(MAX_WRITES).toList())));
       if (!(result instanceof CommitResult.Committed)) {
         return;
       }

@@ -111,10 +111,9 @@ public record StackListBuilder(
     return switch (desired.get()) {
       case DesiredStack.Removed removed ->
           observed
-              .map(
-                  stack ->
-                      fromObservation(
-                          name, stack.isManaged() ? State.REMOVING : State.UNMANAGED, stack))
+              .map(stack ->
+                  fromObservation(
+                      name, stack.isManaged() ? State.REMOVING : State.UNMANAGED, stack))
               .or(() -> removingWhileDeploying(name));
       case DesiredStack.Stopped stopped -> Optional.of(stopped(name, stopped, observed));
       case DesiredStack.Running run -> Optional.of(running(name, run, observed));
@@ -160,10 +159,8 @@ public record StackListBuilder(
             .orElseGet(Collections::emptySortedMap)
             .keySet()
             .stream()
-            .map(
-                service ->
-                    new StackList.Service(
-                        service, images.getOrDefault(service, ""), 0, 0, state, ""))
+            .map(service ->
+                new StackList.Service(service, images.getOrDefault(service, ""), 0, 0, state, ""))
             .toList();
     return new StackList.Stack(
         name,
@@ -207,15 +204,14 @@ public record StackListBuilder(
             : revision;
     return effective
         .flatMap(stored -> RenderedServices.parse(stored.stack().compose()))
-        .map(
-            file ->
-                withFile(
-                    stack,
-                    file,
-                    observed
-                        .filter(_ -> state != State.ROLLED_BACK)
-                        .map(found -> ManualScale.find(run, file, found))
-                        .orElseGet(List::of)))
+        .map(file ->
+            withFile(
+                stack,
+                file,
+                observed
+                    .filter(_ -> state != State.ROLLED_BACK)
+                    .map(found -> ManualScale.find(run, file, found))
+                    .orElseGet(List::of)))
         .orElse(stack);
   }
 
@@ -356,9 +352,8 @@ public record StackListBuilder(
     }
     boolean isChecking = state == State.RUNNING && gate.status() == HealthGate.Status.PENDING;
     return gate.rollback()
-        .map(
-            rollback ->
-                "revision " + rollback.from() + " failed: " + Problem.describe(rollback.problems()))
+        .map(rollback ->
+            "revision " + rollback.from() + " failed: " + Problem.describe(rollback.problems()))
         .orElse(isChecking ? "checking health" : "");
   }
 
@@ -370,13 +365,12 @@ public record StackListBuilder(
     TreeSet<ServiceName> names = new TreeSet<>(run.services().keySet());
     names.addAll(existing.keySet());
     return names.stream()
-        .map(
-            service ->
-                of(
-                    service,
-                    Optional.ofNullable(run.services().get(service)),
-                    Optional.ofNullable(existing.get(service)),
-                    run))
+        .map(service ->
+            of(
+                service,
+                Optional.ofNullable(run.services().get(service)),
+                Optional.ofNullable(existing.get(service)),
+                run))
         .map(service -> awaitingServices(new StartOrder(run, existing), service))
         .map(service -> awaitingVolume(input, run, service))
         .map(service -> awaitingHostAccess(input, run, existing.get(service.name()), service))
@@ -431,27 +425,25 @@ public record StackListBuilder(
       PlanningInput input, DesiredStack.Running run, StackList.Service service) {
     return BlockPlacement.awaitedVolume(input, run, service.name())
         .filter(_ -> service.state() == State.STARTING || service.state() == State.FAILED)
-        .map(
-            volume ->
-                new StackList.Service(
-                    service.name(),
-                    service.image(),
-                    service.running(),
-                    service.desired(),
-                    State.STARTING,
-                    "waiting for block volume " + volume))
+        .map(volume ->
+            new StackList.Service(
+                service.name(),
+                service.image(),
+                service.running(),
+                service.desired(),
+                State.STARTING,
+                "waiting for block volume " + volume))
         .orElse(service);
   }
 
   private static final Comparator<State> BY_SEVERITY =
-      Comparator.comparingInt(
-          state ->
-              switch (state) {
-                case RUNNING, COMPLETED, SCHEDULED, MODIFIED -> 0;
-                case STARTING, WAITING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
-                case FAILED -> 2;
-                case ROLLED_BACK -> 3;
-              });
+      Comparator.comparingInt(state ->
+          switch (state) {
+            case RUNNING, COMPLETED, SCHEDULED, MODIFIED -> 0;
+            case STARTING, WAITING, REMOVING, STOPPED, UNMANAGED, UNKNOWN -> 1;
+            case FAILED -> 2;
+            case ROLLED_BACK -> 3;
+          });
 
   private static StackList.Service of(
       ServiceName name,
@@ -519,13 +511,10 @@ public record StackListBuilder(
   }
 
   private Optional<StackList.Source> source(StackName name, Optional<DesiredStack> desired) {
-    return desired.flatMap(
-        desiredStack ->
-            desiredStack instanceof DesiredStack.Running run
-                ? repository
-                    .find(name, run.content())
-                    .map(revision -> source(revision, run.content()))
-                : Optional.empty());
+    return desired.flatMap(desiredStack ->
+        desiredStack instanceof DesiredStack.Running run
+            ? repository.find(name, run.content()).map(revision -> source(revision, run.content()))
+            : Optional.empty());
   }
 
   private static StackList.Source source(StackRevision revision, ContentHash content) {

@@ -190,14 +190,11 @@ public record StackPasswords(StackRepository repository, StackName stack) {
   public VariableValues keptValues(Optional<StackRevision> revision) {
     return revision
         .map(StackRevision::settingValues)
-        .orElseGet(
-            () ->
-                document()
-                    .flatMap(stored -> CODEC.read(stored.content().bytes()).storage())
-                    .map(
-                        storage ->
-                            VariableValues.plain(Map.of(VariableName.STORAGE.value(), storage)))
-                    .orElse(VariableValues.NONE));
+        .orElseGet(() ->
+            document()
+                .flatMap(stored -> CODEC.read(stored.content().bytes()).storage())
+                .map(storage -> VariableValues.plain(Map.of(VariableName.STORAGE.value(), storage)))
+                .orElse(VariableValues.NONE));
   }
 
   /** Returns the write that keeps the revision's passwords and storage choices, if it has any. */

@@ -165,12 +165,11 @@ public record StackRepository(
   /** Returns the current revision of each stack that should be running. */
   public SortedMap<StackName, StackRevision> running(SortedMap<StackName, DesiredStack> desired) {
     SortedMap<StackName, StackRevision> running = new TreeMap<>();
-    desired.forEach(
-        (name, stack) -> {
-          if (stack instanceof DesiredStack.Running run) {
-            current(name, run.content()).ifPresent(revision -> running.put(name, revision));
-          }
-        });
+    desired.forEach((name, stack) -> {
+      if (stack instanceof DesiredStack.Running run) {
+        current(name, run.content()).ifPresent(revision -> running.put(name, revision));
+      }
+    });
     return running;
   }
 
@@ -251,20 +250,17 @@ public record StackRepository(
                 .filter(document -> !written.contains(document.name()));
     Stream<StoredDocument> added =
         writes.stream()
-            .flatMap(
-                write ->
-                    write instanceof DocumentWrite.Put put
-                        ? Stream.of(
-                            new StoredDocument(put.name(), put.expectedRevision(), put.content()))
-                        : Stream.empty());
+            .flatMap(write ->
+                write instanceof DocumentWrite.Put put
+                    ? Stream.of(
+                        new StoredDocument(put.name(), put.expectedRevision(), put.content()))
+                    : Stream.empty());
     return Stream.concat(remaining, added)
-        .flatMap(
-            document ->
-                read(document).stream()
-                    .flatMap(
-                        revision ->
-                            StackFileRepository.referenced(
-                                StackFileRepository.stackOf(document.name()), revision.stack())))
+        .flatMap(document ->
+            read(document).stream()
+                .flatMap(revision ->
+                    StackFileRepository.referenced(
+                        StackFileRepository.stackOf(document.name()), revision.stack())))
         .distinct()
         .mapToLong(StackFileRepository.Chunk::bytes)
         .sum();

@@ -233,9 +233,8 @@ public record StackRevision(
   private <T> Map<ServiceName, T> overridden(Function<ServiceOverride, Optional<T>> field) {
     Map<ServiceName, T> values = new TreeMap<>();
     overrides()
-        .forEach(
-            (service, change) ->
-                field.apply(change).ifPresent(value -> values.put(service, value)));
+        .forEach((service, change) ->
+            field.apply(change).ifPresent(value -> values.put(service, value)));
     return values;
   }
 
@@ -253,11 +252,10 @@ public record StackRevision(
 
   private static RenderedServices parse(String compose) {
     return RenderedServices.parse(compose)
-        .orElseThrow(
-            () ->
-                ApiException.conflict(
-                    "this manager cannot read the stored compose file",
-                    "to deploy it again, run: pcctl stack deploy FILE"));
+        .orElseThrow(() ->
+            ApiException.conflict(
+                "this manager cannot read the stored compose file",
+                "to deploy it again, run: pcctl stack deploy FILE"));
   }
 
   static StackRevision read(StoredDocument document) {

@@ -71,12 +71,8 @@ public record StackRevisionRetention(
     Optional<Integer> fallback =
         lastHealthyRevision()
             .filter(_ -> next.rollbackPosition().isEmpty())
-            .filter(
-                number ->
-                    repository
-                        .find(name, number)
-                        .filter(old -> !old.hasSameContent(next))
-                        .isPresent());
+            .filter(number ->
+                repository.find(name, number).filter(old -> !old.hasSameContent(next)).isPresent());
     return desired
         .withLastGoodRevision(lastRunRevision(next))
         .withGate(HealthGate.pending(fallback));
@@ -89,11 +85,10 @@ public record StackRevisionRetention(
    */
   private Optional<Integer> lastHealthyRevision() {
     return desiredRunning()
-        .flatMap(
-            run ->
-                run.hasPassed() || run.rollback().isPresent() || isLeftRunning(run)
-                    ? stillRunning().or(this::current).map(StackRevision::number)
-                    : run.gate().flatMap(HealthGate::fallback));
+        .flatMap(run ->
+            run.hasPassed() || run.rollback().isPresent() || isLeftRunning(run)
+                ? stillRunning().or(this::current).map(StackRevision::number)
+                : run.gate().flatMap(HealthGate::fallback));
   }
 
   private static boolean isLeftRunning(DesiredStack.Running run) {
@@ -153,11 +148,10 @@ public record StackRevisionRetention(
     return running()
         .or(() -> desired().filter(DesiredStack.Stopped.class::isInstance).flatMap(_ -> current()))
         .map(StackRevision::number)
-        .or(
-            () ->
-                desiredRunning()
-                    .filter(_ -> isRollingOut())
-                    .flatMap(DesiredStack.Running::lastGoodRevision));
+        .or(() ->
+            desiredRunning()
+                .filter(_ -> isRollingOut())
+                .flatMap(DesiredStack.Running::lastGoodRevision));
   }
 
   public Optional<DesiredStack.Running> desiredRunning() {
@@ -215,11 +209,10 @@ public record StackRevisionRetention(
   public Optional<StackRevision> stillRunning() {
     return running()
         .map(StackRevision::number)
-        .or(
-            () ->
-                desiredRunning()
-                    .filter(this::isReplaced)
-                    .flatMap(DesiredStack.Running::lastGoodRevision))
+        .or(() ->
+            desiredRunning()
+                .filter(this::isReplaced)
+                .flatMap(DesiredStack.Running::lastGoodRevision))
         .filter(number -> !isCurrent(Optional.of(number)))
         .flatMap(number -> repository.find(name, number));
   }
@@ -292,9 +285,8 @@ public record StackRevisionRetention(
   private boolean isRollingOut() {
     return observed
         .filter(existing -> SettledStack.of(existing).isEmpty() || hasDeferredServices())
-        .filter(
-            existing ->
-                existing.services().values().stream().noneMatch(StackRevisionRetention::isPaused))
+        .filter(existing ->
+            existing.services().values().stream().noneMatch(StackRevisionRetention::isPaused))
         .isPresent();
   }
 
@@ -358,11 +350,10 @@ public record StackRevisionRetention(
     /** Returns deletions for the revisions that no stack needs, oldest first. */
     private List<DocumentWrite> evictable(StackName next, List<Integer> fallbacks) {
       List<DocumentWrite> evictable = new ArrayList<>();
-      desiredStacks.forEach(
-          (stack, desired) -> {
-            List<Integer> needed = stack.equals(next) ? fallbacks : needed(stack, desired);
-            evictable.addAll(repository.deleteRevisions(stack, needed));
-          });
+      desiredStacks.forEach((stack, desired) -> {
+        List<Integer> needed = stack.equals(next) ? fallbacks : needed(stack, desired);
+        evictable.addAll(repository.deleteRevisions(stack, needed));
+      });
       return evictable.stream()
           .sorted(Comparator.comparingLong(DocumentWrite::expectedRevision))
           .limit(MAX_EVICTIONS)

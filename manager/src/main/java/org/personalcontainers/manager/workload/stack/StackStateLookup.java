@@ -84,14 +84,13 @@ public record StackStateLookup(ApiContext context, StackName name) {
             .lastPass()
             .map(pass -> DeployingStacks.of(pass.input(), pass.plan()))
             .orElseGet(Collections::emptySet);
-    desiredStacks.forEach(
-        (other, desired) -> {
-          if (desired instanceof DesiredStack.Removed
-              && (deploying.contains(other)
-                  || observed.map(all -> all.containsKey(other)).orElse(true))) {
-            updated.put(other, desired);
-          }
-        });
+    desiredStacks.forEach((other, desired) -> {
+      if (desired instanceof DesiredStack.Removed
+          && (deploying.contains(other)
+              || observed.map(all -> all.containsKey(other)).orElse(true))) {
+        updated.put(other, desired);
+      }
+    });
   }
 
   /**
@@ -101,10 +100,9 @@ public record StackStateLookup(ApiContext context, StackName name) {
   private boolean isAnyNodeRecentlyUnreachable() {
     return context.cluster().lastPass().stream()
         .flatMap(pass -> pass.input().observations().values().stream())
-        .anyMatch(
-            observed ->
-                observed instanceof Observation.Unreachable(_, Duration duration, _)
-                    && duration.compareTo(MAX_DEPLOY_TIME) < 0);
+        .anyMatch(observed ->
+            observed instanceof Observation.Unreachable(_, Duration duration, _)
+                && duration.compareTo(MAX_DEPLOY_TIME) < 0);
   }
 
   /**
@@ -253,22 +251,20 @@ public record StackStateLookup(ApiContext context, StackName name) {
     static Set<StackName> of(PlanningInput input, Plan plan) {
       Set<StackName> stacks = new TreeSet<>();
       Stream.concat(jobs(input), plan.steps().stream())
-          .forEach(
-              step -> {
-                if (step instanceof SwarmStep.DeployStack deploy) {
-                  stacks.add(deploy.stack());
-                }
-              });
+          .forEach(step -> {
+            if (step instanceof SwarmStep.DeployStack deploy) {
+              stacks.add(deploy.stack());
+            }
+          });
       return stacks;
     }
 
     private static Stream<Step> jobs(PlanningInput input) {
       return input.observations().values().stream()
-          .flatMap(
-              observation ->
-                  observation instanceof Observation.Reachable(var status, var jobs)
-                      ? jobs.stream().map(AgentJob::step)
-                      : Stream.empty());
+          .flatMap(observation ->
+              observation instanceof Observation.Reachable(var status, var jobs)
+                  ? jobs.stream().map(AgentJob::step)
+                  : Stream.empty());
     }
   }
 }

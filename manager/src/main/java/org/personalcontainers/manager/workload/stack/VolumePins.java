@@ -69,9 +69,8 @@ public record VolumePins(SortedMap<DocumentName, StoredDocument> documents) {
   /** Returns the local volumes of all stacks. */
   public List<Pin> all() {
     return entries().stream()
-        .flatMap(
-            entry ->
-                entry.node().map(node -> new Pin(entry.volume(), entry.stack(), node)).stream())
+        .flatMap(entry ->
+            entry.node().map(node -> new Pin(entry.volume(), entry.stack(), node)).stream())
         .toList();
   }
 
@@ -99,17 +98,13 @@ public record VolumePins(SortedMap<DocumentName, StoredDocument> documents) {
     SortedMap<String, Entry> own = of(stack);
     return (own.isEmpty() ? List.<VolumeMount>of() : NamedVolumes.mounts(rendered, stack))
         .stream()
-            .flatMap(
-                mount ->
-                    Stream.ofNullable(own.get(mount.volume()))
-                        .filter(
-                            entry ->
-                                entry.kind() != mount.kind()
-                                    || (compareNodes
-                                        && entry.moved()
-                                        && !mount
-                                            .location()
-                                            .equals(Optional.of(entry.location())))))
+            .flatMap(mount ->
+                Stream.ofNullable(own.get(mount.volume()))
+                    .filter(entry ->
+                        entry.kind() != mount.kind()
+                            || (compareNodes
+                                && entry.moved()
+                                && !mount.location().equals(Optional.of(entry.location())))))
             .toList();
   }
 
@@ -121,12 +116,11 @@ public record VolumePins(SortedMap<DocumentName, StoredDocument> documents) {
           .location()
           .filter(_ -> mount.definition() != VolumeMount.Definition.PATH)
           .map(location -> new Entry(mount.volume(), stack, location, false))
-          .ifPresent(
-              entry ->
-                  own.merge(
-                      entry.volume(),
-                      entry,
-                      (old, next) -> old.location().equals(next.location()) ? old : next));
+          .ifPresent(entry ->
+              own.merge(
+                  entry.volume(),
+                  entry,
+                  (old, next) -> old.location().equals(next.location()) ? old : next));
     }
     return write(stack, own);
   }

@@ -326,10 +326,9 @@ final class AdoptionTest {
             Bootstrapper.DryRunResult.Ready.class, bootstrapper().dryRun(Optional.empty()));
     assertTrue(
         bootstrap.checks().stream()
-            .anyMatch(
-                check ->
-                    check.outcome() == DiagnosticResult.Outcome.FAILED
-                        && check.remedy().orElseThrow().contains("pcctl cluster adopt")));
+            .anyMatch(check ->
+                check.outcome() == DiagnosticResult.Outcome.FAILED
+                    && check.remedy().orElseThrow().contains("pcctl cluster adopt")));
   }
 
   @Test

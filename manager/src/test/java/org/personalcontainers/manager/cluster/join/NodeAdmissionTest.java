@@ -191,11 +191,10 @@ class NodeAdmissionTest extends AdmissionFixture {
   }
 
   private void remove(NodeName node) {
-    store.change(
-        state ->
-            new StateChangeRequest.Proposal.Accepted(
-                withoutNode(state, node).withoutNode(node),
-                AdmissionRevocation.writes(store.documents(), node)));
+    store.change(state ->
+        new StateChangeRequest.Proposal.Accepted(
+            withoutNode(state, node).withoutNode(node),
+            AdmissionRevocation.writes(store.documents(), node)));
   }
 
   private static ClusterState withoutNode(ClusterState state, NodeName node) {

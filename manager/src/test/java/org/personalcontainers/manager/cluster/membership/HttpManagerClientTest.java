@@ -106,11 +106,10 @@ class HttpManagerClientTest {
   void closesLeastRecentlyUsedClientAtLimit() throws IOException {
     List<BoundedHttpClient> created = new ArrayList<>();
     client =
-        new HttpManagerClient(
-            _ -> {
-              created.add(BoundedHttpClient.unix(socket()));
-              return created.getLast();
-            });
+        new HttpManagerClient(_ -> {
+          created.add(BoundedHttpClient.unix(socket()));
+          return created.getLast();
+        });
     IpAddress address = new IpAddress("10.0.0.1");
     server.close();
     for (int number = 0; number < HttpManagerClient.MAX_CLIENTS; number++) {

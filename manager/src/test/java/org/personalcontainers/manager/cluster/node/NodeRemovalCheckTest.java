@@ -202,10 +202,8 @@ class NodeRemovalCheckTest {
   void removesNodeWithBrickOfDeletedVolume() throws InterruptedException {
     ApiFixture four = ApiFixture.of("fourth-node");
     four.cluster()
-        .change(
-            state ->
-                new StateChangeRequest.Proposal.Accepted(
-                    state.with(withVolumeOnPi4(state.ledger()))));
+        .change(state ->
+            new StateChangeRequest.Proposal.Accepted(state.with(withVolumeOnPi4(state.ledger()))));
     assertEquals(200, remove(four, RequestTarget.of("/v1/nodes/pi4")).status());
   }
 

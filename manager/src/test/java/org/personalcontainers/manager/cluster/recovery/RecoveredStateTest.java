@@ -88,10 +88,10 @@ class RecoveredStateTest {
     String yaml =
         NODES
             + """
-        managers: [pi1, pi2, pi3]
-        ingress: {nodes: [pi2]}
-        storage: {volumes: {docker: {nodes: [pi1, pi2], arbiter: pi3}}}
-        """;
+            managers: [pi1, pi2, pi3]
+            ingress: {nodes: [pi2]}
+            storage: {volumes: {docker: {nodes: [pi1, pi2], arbiter: pi3}}}
+            """;
     ClusterSpec spec = RecoveredState.stateOf(recover(yaml)).spec();
 
     assertTrue(spec.ingress().isIngressNode(PI1));

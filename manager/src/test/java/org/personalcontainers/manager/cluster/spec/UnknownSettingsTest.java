@@ -46,15 +46,13 @@ class UnknownSettingsTest {
   void acceptsUnknownSettingAlreadyInSpec() throws IOException, InterruptedException {
     fixture
         .cluster()
-        .change(
-            state -> {
-              String yaml = ClusterYaml.print(state.spec());
-              String old = yaml.substring(0, yaml.indexOf("stacks:")) + OLD;
-              ClusterSpecResult result = ClusterYaml.parse("cluster.yml", old);
-              ClusterSpecResult.Valid valid =
-                  assertInstanceOf(ClusterSpecResult.Valid.class, result);
-              return new Proposal.Accepted(state.withSpec(valid.spec()), List.of());
-            });
+        .change(state -> {
+          String yaml = ClusterYaml.print(state.spec());
+          String old = yaml.substring(0, yaml.indexOf("stacks:")) + OLD;
+          ClusterSpecResult result = ClusterYaml.parse("cluster.yml", old);
+          ClusterSpecResult.Valid valid = assertInstanceOf(ClusterSpecResult.Valid.class, result);
+          return new Proposal.Accepted(state.withSpec(valid.spec()), List.of());
+        });
     fixture.applySpec(OLD + "ingress: {domain: home.example.org}\n");
     assertRejected("stacks: {core: {set: {bygone: y}}}\n", "stacks.core.set.bygone");
   }

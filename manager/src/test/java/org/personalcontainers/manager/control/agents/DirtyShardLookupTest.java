@@ -33,10 +33,9 @@ class DirtyShardLookupTest {
                                 .orElseThrow(IOException::new))));
     List<BrickLocation> bricks =
         spec.nodes().keySet().stream()
-            .map(
-                node ->
-                    new BrickLocation(
-                        node, new HostPath("/gluster/blocks"), 1, new BrickId(node + "-1")))
+            .map(node ->
+                new BrickLocation(
+                    node, new HostPath("/gluster/blocks"), 1, new BrickId(node + "-1")))
             .toList();
     return new DirtyShardLookup(agents, spec, bricks)
         .find(BlockVolumeFixture.VOLUME)

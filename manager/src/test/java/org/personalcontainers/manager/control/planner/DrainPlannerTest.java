@@ -82,11 +82,10 @@ class DrainPlannerTest {
 
   private Availability planWithImages(StandbyStatus.ImageState state) {
     BlockVolumeFixture fixture = new BlockVolumeFixture();
-    fixture.changeServices(
-        service ->
-            service
-                .scheduling(new ServiceStatus.Scheduling(List.of(), 0, true))
-                .placement(Optional.of(new ServiceStatus.Placement(here, here, false, List.of()))));
+    fixture.changeServices(service ->
+        service
+            .scheduling(new ServiceStatus.Scheduling(List.of(), 0, true))
+            .placement(Optional.of(new ServiceStatus.Placement(here, here, false, List.of()))));
     fixture.reportStandby(new NodeName("pi1"), state, 2000, 0);
     PlanningInput pulling = fixture.input();
     return new DrainPlanner(

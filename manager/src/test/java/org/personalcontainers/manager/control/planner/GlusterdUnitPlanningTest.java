@@ -41,12 +41,11 @@ class GlusterdUnitPlanningTest {
     Fact<HostStatus> host =
         status
             .host()
-            .map(
-                current ->
-                    current.toBuilder()
-                        .firewall(firewall)
-                        .glusterd(HostStatus.GlusterdUnit.UNCONFIGURED)
-                        .build());
+            .map(current ->
+                current.toBuilder()
+                    .firewall(firewall)
+                    .glusterd(HostStatus.GlusterdUnit.UNCONFIGURED)
+                    .build());
     NodeStatus stopped = status.withHost(host).withPool(Fact.unknown("glusterd does not respond"));
     TreeMap<NodeName, Observation> observed = new TreeMap<>(before.observations());
     observed.put(PI1, new Observation.Reachable(stopped, List.of()));

@@ -38,11 +38,10 @@ class HolderLossTest {
 
   private static GlusterPool withHolder(GlusterPool pool, Connection connection) {
     var peers = new TreeMap<>(pool.peers());
-    peers.replaceAll(
-        (id, peer) ->
-            peer.hostname().equals(HOLDER.value())
-                ? new GlusterPeer(id, peer.hostname(), connection, peer.state())
-                : peer);
+    peers.replaceAll((id, peer) ->
+        peer.hostname().equals(HOLDER.value())
+            ? new GlusterPeer(id, peer.hostname(), connection, peer.state())
+            : peer);
     return new GlusterPool(pool.self(), peers);
   }
 

@@ -31,11 +31,10 @@ class MacvlanRoutePlannerTest {
         MachineFixtures.withMachine(MachineFixtures.machine(addresses, Optional.empty()), old)
             .withHost(
                 old.host()
-                    .map(
-                        host ->
-                            host.toBuilder()
-                                .macvlanRoutes(Optional.of(new TreeSet<>(List.of(routes))))
-                                .build()));
+                    .map(host ->
+                        host.toBuilder()
+                            .macvlanRoutes(Optional.of(new TreeSet<>(List.of(routes))))
+                            .build()));
     TreeMap<NodeName, Observation> observed = new TreeMap<>(base.observations());
     observed.put(old.node(), new Observation.Reachable(status, List.of()));
     PlanningInput input = new PlanningInput(base.spec(), observed, base.ledger());

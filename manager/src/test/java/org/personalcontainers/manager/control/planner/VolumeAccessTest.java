@@ -69,9 +69,8 @@ class VolumeAccessTest {
   private static SortedMap<VolumeName, GlusterVolume> allowing(
       String allowed, SortedMap<VolumeName, GlusterVolume> volumes) {
     TreeMap<VolumeName, GlusterVolume> all = new TreeMap<>(volumes);
-    all.replaceAll(
-        (name, volume) ->
-            volume.toBuilder().options(new TreeMap<>(Map.of(AUTH_ALLOW, allowed))).build());
+    all.replaceAll((name, volume) ->
+        volume.toBuilder().options(new TreeMap<>(Map.of(AUTH_ALLOW, allowed))).build());
     return all;
   }
 

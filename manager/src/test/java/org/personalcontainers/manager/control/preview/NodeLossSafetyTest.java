@@ -198,9 +198,8 @@ class NodeLossSafetyTest {
     TreeMap<NodeName, Observation> observations = new TreeMap<>();
     input
         .statuses()
-        .forEach(
-            (node, status) ->
-                observations.put(node, new Observation.Reachable(change.apply(status), List.of())));
+        .forEach((node, status) ->
+            observations.put(node, new Observation.Reachable(change.apply(status), List.of())));
     return with(input, observations);
   }
 
@@ -232,13 +231,12 @@ class NodeLossSafetyTest {
                     .cluster(
                         status
                             .cluster()
-                            .map(
-                                swarm ->
-                                    swarm.withNode(
-                                        converged
-                                            .member(PI2)
-                                            .orElseThrow()
-                                            .withAvailability(Availability.DRAIN))))
+                            .map(swarm ->
+                                swarm.withNode(
+                                    converged
+                                        .member(PI2)
+                                        .orElseThrow()
+                                        .withAvailability(Availability.DRAIN))))
                     .build());
     var task =
         new MaintainNodes(

@@ -33,13 +33,12 @@ final class ReconcileTracerTest {
 
   private static List<String> describe(TimingTrace trace) {
     return trace.spans().stream()
-        .map(
-            span ->
-                span.lane()
-                    + " "
-                    + span.name()
-                    + " "
-                    + Duration.between(span.start(), span.end()).toMillis())
+        .map(span ->
+            span.lane()
+                + " "
+                + span.name()
+                + " "
+                + Duration.between(span.start(), span.end()).toMillis())
         .toList();
   }
 

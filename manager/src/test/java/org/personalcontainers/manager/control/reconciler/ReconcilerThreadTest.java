@@ -47,14 +47,12 @@ final class ReconcilerThreadTest {
 
   @Test
   void continuesAfterTaskFails() throws InterruptedException {
-    loop.execute(
-        () -> {
-          throw new IllegalStateException("boom");
-        });
-    loop.execute(
-        () -> {
-          throw new OutOfMemoryError("no thread");
-        });
+    loop.execute(() -> {
+      throw new IllegalStateException("boom");
+    });
+    loop.execute(() -> {
+      throw new OutOfMemoryError("no thread");
+    });
     loop.execute(() -> events.add("next"));
     assertEquals("error: boom", next());
     assertEquals("error: java.lang.OutOfMemoryError: no thread", next());

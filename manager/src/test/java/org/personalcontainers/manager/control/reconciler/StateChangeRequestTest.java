@@ -59,11 +59,10 @@ final class StateChangeRequestTest {
     List<String> applied = new ArrayList<>();
     for (String name : List.of("first", "second")) {
       fixture.reconciler.request(
-          StateChangeRequest.readingStore(
-              state -> {
-                applied.add(name);
-                return new StateChangeRequest.Proposal.Accepted(state.withSpec(state.spec()));
-              }),
+          StateChangeRequest.readingStore(state -> {
+            applied.add(name);
+            return new StateChangeRequest.Proposal.Accepted(state.withSpec(state.spec()));
+          }),
           results::add);
     }
     fixture.reconciler.request(StateChangeRequest.Proposal.Accepted::new, results::add);

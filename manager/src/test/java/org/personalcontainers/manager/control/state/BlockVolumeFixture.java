@@ -44,12 +44,11 @@ public final class BlockVolumeFixture {
             new TreeMap<>(Map.of(VOLUME, LIMIT_BYTES)),
             new TreeSet<>(running.services().keySet()),
             List.of());
-    cluster.change(
-        state ->
-            new StateChangeRequest.Proposal.Accepted(
-                state.withStacks(
-                    SortedCopies.with(
-                        state.stacks(), stack, running.withBlockVolumes(List.of(group))))));
+    cluster.change(state ->
+        new StateChangeRequest.Proposal.Accepted(
+            state.withStacks(
+                SortedCopies.with(
+                    state.stacks(), stack, running.withBlockVolumes(List.of(group))))));
     var store =
         new MountStatus(
             new MountStatus.Source.Volume(BlockVolumeName.STORE),
@@ -109,16 +108,15 @@ public final class BlockVolumeFixture {
         .observedStack(stack)
         .orElseThrow()
         .services()
-        .forEach(
-            (name, service) -> {
-              images.put(
-                  service.pinnedImage().orElseThrow().value(),
-                  new StandbyStatus.Image(
-                      state,
-                      Optional.of("no route to host")
-                          .filter(_ -> state == StandbyStatus.ImageState.FAILED)));
-              used.put(new SwarmServiceName(stack + "_" + name), usedMemory);
-            });
+        .forEach((name, service) -> {
+          images.put(
+              service.pinnedImage().orElseThrow().value(),
+              new StandbyStatus.Image(
+                  state,
+                  Optional.of("no route to host")
+                      .filter(_ -> state == StandbyStatus.ImageState.FAILED)));
+          used.put(new SwarmServiceName(stack + "_" + name), usedMemory);
+        });
     used.values().removeIf(memory -> memory == 0);
     update(
         node,

@@ -354,14 +354,13 @@ public final class FakeClusterAccess implements ClusterAccess {
       @Override
       public Optional<Copy> newest() {
         return state()
-            .map(
-                current ->
-                    new Copy(
-                        new StateVersion(current.epoch(), current.ledger().revision(), 1),
-                        newerExport,
-                        documents.overwrite(
-                            1, List.of(ClusterStateDocument.write(current, DocumentWrite.ABSENT))),
-                        List.of()));
+            .map(current ->
+                new Copy(
+                    new StateVersion(current.epoch(), current.ledger().revision(), 1),
+                    newerExport,
+                    documents.overwrite(
+                        1, List.of(ClusterStateDocument.write(current, DocumentWrite.ABSENT))),
+                    List.of()));
       }
 
       @Override

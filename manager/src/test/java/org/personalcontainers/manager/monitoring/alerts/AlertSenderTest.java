@@ -129,12 +129,11 @@ class AlertSenderTest {
             .hostName("localhost")
             .requireAuth()
             .authenticationHandlerFactory(
-                new EasyAuthenticationHandlerFactory(
-                    (user, password, _) -> {
-                      if (!user.equals("anna") || !password.equals(PASSWORD)) {
-                        throw new LoginFailedException();
-                      }
-                    }))
+                new EasyAuthenticationHandlerFactory((user, password, _) -> {
+                  if (!user.equals("anna") || !password.equals(PASSWORD)) {
+                    throw new LoginFailedException();
+                  }
+                }))
             .messageHandler((_, _, _, data) -> mails.add(data));
     switch (mode) {
       case "starttls" -> builder.requireTLS().startTlsSocketFactory(tls, false);

@@ -24,11 +24,10 @@ class AlertHealthCheckTest {
             Optional.of(new AlertUrl(url)));
     inputs
         .cluster()
-        .change(
-            state ->
-                new StateChangeRequest.Proposal.Accepted(
-                    state.withSpec(state.spec().toBuilder().alerts(Optional.of(alerts)).build()),
-                    List.of()));
+        .change(state ->
+            new StateChangeRequest.Proposal.Accepted(
+                state.withSpec(state.spec().toBuilder().alerts(Optional.of(alerts)).build()),
+                List.of()));
     return inputs;
   }
 

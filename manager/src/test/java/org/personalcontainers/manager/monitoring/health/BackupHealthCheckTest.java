@@ -56,11 +56,10 @@ class BackupHealthCheckTest {
     BackupSpec backup = BackupSpec.of(new RepositoryUrl("/mnt/backups"), new TimeZoneName("UTC"));
     inputs
         .cluster()
-        .change(
-            state ->
-                new StateChangeRequest.Proposal.Accepted(
-                    state.withSpec(state.spec().toBuilder().backup(Optional.of(backup)).build()),
-                    writes));
+        .change(state ->
+            new StateChangeRequest.Proposal.Accepted(
+                state.withSpec(state.spec().toBuilder().backup(Optional.of(backup)).build()),
+                writes));
   }
 
   private static DocumentWrite sample(String name, UnaryOperator<String> edit) throws IOException {

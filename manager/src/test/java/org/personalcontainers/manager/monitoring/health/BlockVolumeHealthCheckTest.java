@@ -69,10 +69,9 @@ class BlockVolumeHealthCheckTest {
     assertWording(only(FindingCode.BLOCK_VOLUME_DETACHED));
     assertFalse(
         HealthInputs.of(fixture.cluster()).findings().stream()
-            .anyMatch(
-                finding ->
-                    finding.code() == FindingCode.MANUAL_ACTION_REQUIRED
-                        && finding.subject().name().equals(VOLUME.value())));
+            .anyMatch(finding ->
+                finding.code() == FindingCode.MANUAL_ACTION_REQUIRED
+                    && finding.subject().name().equals(VOLUME.value())));
   }
 
   @Test

@@ -69,9 +69,8 @@ class ControlPlaneHealthChecksTest {
   private static NodeStatus disconnectMounts(NodeStatus status) {
     SortedMap<HostPath, MountStatus> mounts =
         new TreeMap<>(status.mounts().ifKnown().orElseThrow());
-    mounts.replaceAll(
-        (_, mount) ->
-            new MountStatus(mount.source(), MountStatus.Health.DISCONNECTED, mount.tree()));
+    mounts.replaceAll((_, mount) ->
+        new MountStatus(mount.source(), MountStatus.Health.DISCONNECTED, mount.tree()));
     return status.toBuilder().mounts(Fact.known(mounts)).build();
   }
 

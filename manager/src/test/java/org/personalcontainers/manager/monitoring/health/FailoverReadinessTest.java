@@ -38,10 +38,9 @@ class FailoverReadinessTest {
   }
 
   private void schedule(long reservedMemory, String... constraints) {
-    fixture.changeServices(
-        service ->
-            service.scheduling(
-                new ServiceStatus.Scheduling(List.of(constraints), reservedMemory, true)));
+    fixture.changeServices(service ->
+        service.scheduling(
+            new ServiceStatus.Scheduling(List.of(constraints), reservedMemory, true)));
   }
 
   private void others(StandbyStatus.ImageState state, long memory) {

@@ -211,19 +211,17 @@ final class HealthInputs {
 
   /** Changes what the swarm managers report about a node. */
   HealthInputs member(NodeName node, UnaryOperator<SwarmNode> change) {
-    return statuses(
-        status ->
-            status.withCluster(
-                status
-                    .cluster()
-                    .map(
-                        swarm ->
-                            swarm.withNode(
-                                change.apply(
-                                    swarm.nodes().values().stream()
-                                        .filter(member -> member.hostname().equals(node))
-                                        .findFirst()
-                                        .orElseThrow())))));
+    return statuses(status ->
+        status.withCluster(
+            status
+                .cluster()
+                .map(swarm ->
+                    swarm.withNode(
+                        change.apply(
+                            swarm.nodes().values().stream()
+                                .filter(member -> member.hostname().equals(node))
+                                .findFirst()
+                                .orElseThrow())))));
   }
 
   HealthInput build() {

@@ -20,22 +20,20 @@ class OperationHealthCheckTest {
   private void fail(Instant at) {
     inputs
         .cluster()
-        .change(
-            state -> {
-              Operations started =
-                  state
-                      .ledger()
-                      .operations()
-                      .withStarted(
-                          new OperationTask.DeleteVolume(new VolumeName("media")), "alice", 1);
-              Operation failed =
-                  started
-                      .all()
-                      .getLast()
-                      .finished(Operation.State.FAILED, Optional.of("target is busy"), 1);
-              return new Proposal.Accepted(
-                  state.with(state.ledger().with(started.with(failed).stamped(at))));
-            });
+        .change(state -> {
+          Operations started =
+              state
+                  .ledger()
+                  .operations()
+                  .withStarted(new OperationTask.DeleteVolume(new VolumeName("media")), "alice", 1);
+          Operation failed =
+              started
+                  .all()
+                  .getLast()
+                  .finished(Operation.State.FAILED, Optional.of("target is busy"), 1);
+          return new Proposal.Accepted(
+              state.with(state.ledger().with(started.with(failed).stamped(at))));
+        });
   }
 
   @Test

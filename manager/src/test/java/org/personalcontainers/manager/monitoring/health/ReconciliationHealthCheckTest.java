@@ -64,10 +64,9 @@ class ReconciliationHealthCheckTest {
     Fact<Integer> unknown = Fact.unknown("files pending heal are still being counted");
     HealthInputs inputs =
         HealthInputs.healthy()
-            .statuses(
-                status ->
-                    status.withVolumes(
-                        status.volumes().map(all -> HealFixtures.withPendingHeals(unknown, all))));
+            .statuses(status ->
+                status.withVolumes(
+                    status.volumes().map(all -> HealFixtures.withPendingHeals(unknown, all))));
     assertEquals(List.of("HEAL_PENDING volume/docker"), inputs.summary());
     assertEquals(HealthState.HEALTHY, HealthState.of(inputs.findings()));
   }

@@ -82,10 +82,9 @@ class RequestPathProberTest {
       prober.startRound(inputs.at(now).build());
     }
     return inputs.findings().stream()
-        .filter(
-            found ->
-                found.code() == FindingCode.ROUTE_FAILING
-                    || found.code() == FindingCode.INGRESS_UNAVAILABLE)
+        .filter(found ->
+            found.code() == FindingCode.ROUTE_FAILING
+                || found.code() == FindingCode.INGRESS_UNAVAILABLE)
         .map(found -> found.code() + " " + found.subject())
         .toList();
   }

@@ -117,20 +117,18 @@ class ServiceHealthCheckTest {
   void keepsFindingWhileServicesAreUnknown() {
     observe(web -> web.running(0).error(CRASH));
     inputs.open(only("SERVICE_DEGRADED service/shop_web"));
-    inputs.statuses(
-        status ->
-            status.withCluster(
-                status.cluster().map(swarm -> swarm.withStacks(Fact.unknown("timed out")))));
+    inputs.statuses(status ->
+        status.withCluster(
+            status.cluster().map(swarm -> swarm.withStacks(Fact.unknown("timed out")))));
     assertTrue(inputs.summary().contains("SERVICE_DEGRADED service/shop_web"));
   }
 
   @Test
   void reportsFailedHealthCheckInsteadOfExitCodeZero() {
-    observe(
-        web ->
-            web.running(0)
-                .error(Optional.of(TaskError.of("exited with code 0 (on pi2)")))
-                .lastExit(LOOP));
+    observe(web ->
+        web.running(0)
+            .error(Optional.of(TaskError.of("exited with code 0 (on pi2)")))
+            .lastExit(LOOP));
     reportUnhealthyContainer();
     String message = only("SERVICE_UNHEALTHY service/shop_web").message();
     assertWording(message);
@@ -190,9 +188,8 @@ class ServiceHealthCheckTest {
     TaskError error =
         new TaskError(
             TaskError.Cause.NODE_UNAVAILABLE, "scheduler-text", Optional.of(HealthInputs.PI3));
-    observe(
-        web ->
-            web.running(0).error(Optional.of(error)).pinnedTo(List.of(new HostPath("/srv/data"))));
+    observe(web ->
+        web.running(0).error(Optional.of(error)).pinnedTo(List.of(new HostPath("/srv/data"))));
   }
 
   @Test

@@ -24,14 +24,12 @@ class StorageCertificateHealthCheckTest {
                 status.withHost(
                     status
                         .host()
-                        .map(
-                            host ->
-                                host.toBuilder()
-                                    .storageTls(
-                                        tls ->
-                                            tls.withMode(StorageTlsStatus.Mode.ON)
-                                                .withCertificate(certificate))
-                                    .build())))
+                        .map(host ->
+                            host.toBuilder()
+                                .storageTls(tls ->
+                                    tls.withMode(StorageTlsStatus.Mode.ON)
+                                        .withCertificate(certificate))
+                                .build())))
         .findings()
         .stream()
         .filter(finding -> finding.code() == FindingCode.STORAGE_CERTIFICATE_EXPIRING)

@@ -45,11 +45,10 @@ public final class FakeUsageSource implements AgentSource<UsageCounters> {
       throw new IOException("connection refused");
     }
     seconds++;
-    millicores.forEach(
-        (service, used) -> {
-          cpuMicros.merge(service, used * 1000L, Long::sum);
-          busyTicks += used / 10;
-        });
+    millicores.forEach((service, used) -> {
+      cpuMicros.merge(service, used * 1000L, Long::sum);
+      busyTicks += used / 10;
+    });
     return new UsageCounters(
         seconds * 1000,
         4,
@@ -61,13 +60,12 @@ public final class FakeUsageSource implements AgentSource<UsageCounters> {
         30 * GIB,
         temperature,
         cpuMicros.entrySet().stream()
-            .map(
-                entry ->
-                    new UsageCounters.Container(
-                        entry.getKey(),
-                        new SwarmServiceName(entry.getKey()),
-                        entry.getValue(),
-                        64 << 20))
+            .map(entry ->
+                new UsageCounters.Container(
+                    entry.getKey(),
+                    new SwarmServiceName(entry.getKey()),
+                    entry.getValue(),
+                    64 << 20))
             .toList());
   }
 }

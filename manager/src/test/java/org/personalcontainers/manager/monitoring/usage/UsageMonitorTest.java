@@ -44,9 +44,8 @@ class UsageMonitorTest {
 
   private static List<String> cpu(ClusterUsage.History history) {
     return history.points().stream()
-        .map(
-            point ->
-                Duration.between(START, point.time()).toMinutes() + "m=" + point.cpuMillicores())
+        .map(point ->
+            Duration.between(START, point.time()).toMinutes() + "m=" + point.cpuMillicores())
         .toList();
   }
 

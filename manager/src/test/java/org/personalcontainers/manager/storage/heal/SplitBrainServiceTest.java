@@ -62,11 +62,10 @@ class SplitBrainServiceTest {
         node.name().value(),
         freeBytes,
         bricks.getOrDefault(node.name().value(), List.of()).stream()
-            .filter(
-                copy ->
-                    query.files().isEmpty()
-                        ? !copy.outdated().isEmpty() && !emptyIndexes.contains(node.name().value())
-                        : query.files().contains(copy.parent().orElse(copy.gfid())))
+            .filter(copy ->
+                query.files().isEmpty()
+                    ? !copy.outdated().isEmpty() && !emptyIndexes.contains(node.name().value())
+                    : query.files().contains(copy.parent().orElse(copy.gfid())))
             .toList(),
         true);
   }

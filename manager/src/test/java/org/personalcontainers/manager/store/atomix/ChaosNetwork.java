@@ -186,14 +186,13 @@ final class ChaosNetwork implements AutoCloseable {
         response.completeExceptionally(new IOException("connection reset"));
         return;
       }
-      schedule(
-          () -> {
-            if (error == null) {
-              response.complete(body);
-            } else {
-              response.completeExceptionally(error);
-            }
-          });
+      schedule(() -> {
+        if (error == null) {
+          response.complete(body);
+        } else {
+          response.completeExceptionally(error);
+        }
+      });
     }
 
     @Override

@@ -24,11 +24,10 @@ class ChaosNetworkTest {
       ChaosNetwork.Endpoint two = network.endpoint(TWO);
       CompletableFuture<String> received = new CompletableFuture<>();
       CompletableFuture<byte[]> late = new CompletableFuture<>();
-      two.serve(
-          (subject, request) -> {
-            received.complete(subject);
-            return late;
-          });
+      two.serve((subject, request) -> {
+        received.complete(subject);
+        return late;
+      });
       one.updateAddresses(Map.of(TWO, TestRaftGroup.address(TWO)));
       CompletableFuture<byte[]> response = one.request(TWO, "g1/append", new byte[0], TIMEOUT);
       assertEquals("g1/append", received.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join());

@@ -63,15 +63,14 @@ class ChaosTest {
   /** Checks that each term has at most one leader. */
   private void watch(TestRaftGroup group, MemberId member) {
     AtomixStore store = group.store(member).orElseThrow();
-    store.onChange(
-        () -> {
-          if (store.role() instanceof RaftRole.Leader(long term)) {
-            MemberId other = leaders.putIfAbsent(term, member);
-            if (other != null && !other.equals(member)) {
-              violations.add("term " + term + " had two leaders: " + other + " and " + member);
-            }
-          }
-        });
+    store.onChange(() -> {
+      if (store.role() instanceof RaftRole.Leader(long term)) {
+        MemberId other = leaders.putIfAbsent(term, member);
+        if (other != null && !other.equals(member)) {
+          violations.add("term " + term + " had two leaders: " + other + " and " + member);
+        }
+      }
+    });
   }
 
   private void injectFault(TestRaftGroup group, Random random) {

@@ -81,9 +81,8 @@ final class ContinuousWriter implements AutoCloseable {
         new DocumentWrite.Put(COUNTER, counterRevision, DocumentContent.of("" + (number + 1))));
     writes.add(new DocumentWrite.Put(name(number + 1), 0, DocumentContent.of("x")));
     Optional<Long> old = Optional.ofNullable(revisions.get(number - RETAINED_DOCUMENTS));
-    old.ifPresent(
-        revision ->
-            writes.add(new DocumentWrite.Delete(name(number - RETAINED_DOCUMENTS), revision)));
+    old.ifPresent(revision ->
+        writes.add(new DocumentWrite.Delete(name(number - RETAINED_DOCUMENTS), revision)));
     StoreResult result = store.commit(term, writes);
     switch (result) {
       case StoreResult.Committed(long index) -> acknowledge(index);
@@ -134,15 +133,14 @@ final class ContinuousWriter implements AutoCloseable {
     failure.ifPresent(found -> lost.add(found.toString()));
     revisions
         .tailMap(number - RETAINED_DOCUMENTS + 2)
-        .forEach(
-            (writeNumber, revision) -> {
-              if (store
-                  .get(name(writeNumber))
-                  .filter(found -> found.revision() == revision)
-                  .isEmpty()) {
-                lost.add("write " + writeNumber + " of revision " + revision);
-              }
-            });
+        .forEach((writeNumber, revision) -> {
+          if (store
+              .get(name(writeNumber))
+              .filter(found -> found.revision() == revision)
+              .isEmpty()) {
+            lost.add("write " + writeNumber + " of revision " + revision);
+          }
+        });
     return lost;
   }
 

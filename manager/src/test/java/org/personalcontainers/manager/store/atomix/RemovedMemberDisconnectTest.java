@@ -52,11 +52,10 @@ class RemovedMemberDisconnectTest {
     try (TlsRaftTransport remote = transport(leaving);
         TlsRaftTransport local = transport(manager("pi2"))) {
       CompletableFuture<String> received = new CompletableFuture<>();
-      remote.serve(
-          (subject, request) -> {
-            received.complete(subject);
-            return new CompletableFuture<>();
-          });
+      remote.serve((subject, request) -> {
+        received.complete(subject);
+        return new CompletableFuture<>();
+      });
       InetSocketAddress at = remote.address();
       local.updateAddresses(Map.of(member, new MemberAddress(at.getHostString(), at.getPort())));
       CompletableFuture<byte[]> response = local.request(member, "g/append", new byte[0], TIMEOUT);

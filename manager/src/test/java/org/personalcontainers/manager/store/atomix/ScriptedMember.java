@@ -129,13 +129,10 @@ final class ScriptedMember {
   CompletableFuture<RaftResponse> configure(
       long term, long index, List<org.personalcontainers.manager.store.MemberId> members) {
     List<RaftMember> list = new ArrayList<>();
-    members.forEach(
-        member ->
-            list.add(
-                new DefaultRaftMember(
-                    LocalMembershipService.toAtomix(member),
-                    RaftMember.Type.ACTIVE,
-                    Instant.EPOCH)));
+    members.forEach(member ->
+        list.add(
+            new DefaultRaftMember(
+                LocalMembershipService.toAtomix(member), RaftMember.Type.ACTIVE, Instant.EPOCH)));
     return request(
         RaftRequestType.CONFIGURE,
         ConfigureRequest.builder()

@@ -143,13 +143,12 @@ class TlsRaftTransportTest {
     TlsIdentity remote = identity(ca, CertificateRole.MANAGER, "pi1");
     TlsRaftTransport echo = echo(remote, LONG_TIMEOUTS);
     AtomicInteger requests = new AtomicInteger();
-    echo.serve(
-        (subject, request) -> {
-          if (requests.getAndIncrement() == 0) {
-            throw new IllegalStateException("malformed request");
-          }
-          return CompletableFuture.completedFuture(request);
-        });
+    echo.serve((subject, request) -> {
+      if (requests.getAndIncrement() == 0) {
+        throw new IllegalStateException("malformed request");
+      }
+      return CompletableFuture.completedFuture(request);
+    });
     TlsRaftTransport local = transport(identity(ca, CertificateRole.MANAGER, "pi2"));
     CompletionException broken =
         assertThrows(

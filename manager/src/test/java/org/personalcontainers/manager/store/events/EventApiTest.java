@@ -75,11 +75,10 @@ class EventApiTest {
   private FutureTask<Boolean> startStream(ServerResponse response) {
     assertEquals("text/event-stream", response.type());
     FutureTask<Boolean> task =
-        new FutureTask<>(
-            () -> {
-              response.streamBody().orElseThrow().writeTo(streamed);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          response.streamBody().orElseThrow().writeTo(streamed);
+          return true;
+        });
     Thread.startVirtualThread(task);
     return task;
   }

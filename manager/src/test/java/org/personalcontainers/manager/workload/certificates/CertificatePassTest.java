@@ -268,10 +268,8 @@ final class CertificatePassTest {
   void refreshesOutdatedBundleHash() throws InterruptedException {
     issueCertificate();
     ContentHash other = ContentHash.of("something else".getBytes(StandardCharsets.UTF_8));
-    cluster.change(
-        state ->
-            new StateChangeRequest.Proposal.Accepted(
-                state.withCertificateBundle(other), List.of()));
+    cluster.change(state ->
+        new StateChangeRequest.Proposal.Accepted(state.withCertificateBundle(other), List.of()));
     runPass();
     assertEquals(
         Optional.of(cluster.repository().bundle().content()), cluster.state().certificateBundle());

@@ -166,9 +166,8 @@ final class CertificateTestCluster {
     desiredStacks.put(name, new DesiredStack.Running(stack.content(), new TreeMap<>(), 0));
     List<DocumentWrite> documents =
         stackRepository.writes(name, revision, Optional.empty(), List.of());
-    change(
-        state ->
-            new StateChangeRequest.Proposal.Accepted(state.withStacks(desiredStacks), documents));
+    change(state ->
+        new StateChangeRequest.Proposal.Accepted(state.withStacks(desiredStacks), documents));
   }
 
   CommitResult change(StateChangeRequest change) {
@@ -210,13 +209,12 @@ final class CertificateTestCluster {
     NodeStatus status = FreshNodes.status(node);
     return new Observation.Reachable(
         content
-            .map(
-                hash ->
-                    status.withHost(
-                        Fact.known(
-                            status.host().ifKnown().orElseThrow().toBuilder()
-                                .certificates(Optional.of(hash))
-                                .build())))
+            .map(hash ->
+                status.withHost(
+                    Fact.known(
+                        status.host().ifKnown().orElseThrow().toBuilder()
+                            .certificates(Optional.of(hash))
+                            .build())))
             .orElse(status),
         List.of());
   }

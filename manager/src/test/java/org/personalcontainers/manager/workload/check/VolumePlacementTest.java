@@ -57,20 +57,18 @@ class VolumePlacementTest {
     stacks
         .users()
         .fixture()
-        .setVolumeSource(
-            (node, _) ->
-                new DockerVolumes(
-                    Optional.ofNullable(volumes.get(node.name().value())).stream().toList()));
+        .setVolumeSource((node, _) ->
+            new DockerVolumes(
+                Optional.ofNullable(volumes.get(node.name().value())).stream().toList()));
   }
 
   private void nodesAreUnreachable() {
     stacks
         .users()
         .fixture()
-        .setVolumeSource(
-            (_, _) -> {
-              throw new IOException("connection refused");
-            });
+        .setVolumeSource((_, _) -> {
+          throw new IOException("connection refused");
+        });
   }
 
   private static DockerVolumes.Volume volume(String name, boolean local, boolean inUse) {

@@ -150,26 +150,23 @@ class BlockVolumeDeploymentTest {
 
   private void move(String volume, VolumeLocation location) throws InterruptedException {
     ApiContext context = fixture.context();
-    context.changeReadingStore(
-        state -> {
-          Proposal.Accepted moved =
-              new VolumeRelocation(
-                      state, context.planningInput(state), stacks.cluster().documents(), SHOP)
-                  .propose(Map.of(volume, location), new Attribution("anna", Instant.EPOCH));
-          return BlockStoreEditor.add(moved, context.history(), Instant.EPOCH, "anna")
-              .orElseThrow();
-        });
+    context.changeReadingStore(state -> {
+      Proposal.Accepted moved =
+          new VolumeRelocation(
+                  state, context.planningInput(state), stacks.cluster().documents(), SHOP)
+              .propose(Map.of(volume, location), new Attribution("anna", Instant.EPOCH));
+      return BlockStoreEditor.add(moved, context.history(), Instant.EPOCH, "anna").orElseThrow();
+    });
     stacks.executePlan();
   }
 
   private void nodeIsUnreachable() {
-    fixture.setVolumeSource(
-        (node, _) -> {
-          if (node.name().value().equals("pi3")) {
-            throw new IOException("connection refused");
-          }
-          return new DockerVolumes(List.of());
-        });
+    fixture.setVolumeSource((node, _) -> {
+      if (node.name().value().equals("pi3")) {
+        throw new IOException("connection refused");
+      }
+      return new DockerVolumes(List.of());
+    });
   }
 
   @Test
@@ -241,9 +238,8 @@ class BlockVolumeDeploymentTest {
   void existingLocalVolumeStaysLocal() throws InterruptedException {
     var existing =
         new DockerVolumes.Volume("shop_data", Optional.empty(), true, Optional.empty(), false);
-    fixture.setVolumeSource(
-        (node, _) ->
-            new DockerVolumes(node.name().value().equals("pi3") ? List.of(existing) : List.of()));
+    fixture.setVolumeSource((node, _) ->
+        new DockerVolumes(node.name().value().equals("pi3") ? List.of(existing) : List.of()));
     assertEquals(1, deploy(file("x-storage: block")).notices().size());
     assertEquals(List.of(ON_PI3), locations());
   }
@@ -418,10 +414,9 @@ class BlockVolumeDeploymentTest {
     fixture.setUploadSink(
         (_, request) -> new UploadResult(request.path(), UploadResult.UploadState.EXISTS));
     assertEquals(1, deployWithBinds(POSTGRES, SourceType.NONE, true).notices().size());
-    fixture.setUploadSink(
-        (_, _) -> {
-          throw new IOException("the volume is not mounted");
-        });
+    fixture.setUploadSink((_, _) -> {
+      throw new IOException("the volume is not mounted");
+    });
     assertEquals(1, deployWithBinds(POSTGRES, SourceType.NONE, false).notices().size());
     assertEquals(List.of(VolumeLocation.SHARED), locations());
   }
@@ -481,13 +476,8 @@ class BlockVolumeDeploymentTest {
             "TEMPORARY  false",
             "LOCAL shop_cache false"),
         plan.storage().stream()
-            .map(
-                mount ->
-                    mount.kind()
-                        + " "
-                        + mount.source()
-                        + " "
-                        + mount.survivesNodeLoss().orElse(null))
+            .map(mount ->
+                mount.kind() + " " + mount.source() + " " + mount.survivesNodeLoss().orElse(null))
             .toList());
     assertEquals(ON_PI1.node(), plan.storage().getLast().node());
     assertFalse(state().spec().storage().hasBlockStore());

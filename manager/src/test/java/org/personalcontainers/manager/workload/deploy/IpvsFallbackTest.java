@@ -63,14 +63,13 @@ class IpvsFallbackTest {
 
   private List<String> ports() {
     return Objects.requireNonNull(rendered().services().get(WEB)).resources().ports().stream()
-        .map(
-            port ->
-                "%s:%s %s %s"
-                    .formatted(
-                        port.published().map(Object::toString).orElse(""),
-                        port.target(),
-                        port.protocol(),
-                        port.mode()))
+        .map(port ->
+            "%s:%s %s %s"
+                .formatted(
+                    port.published().map(Object::toString).orElse(""),
+                    port.target(),
+                    port.protocol(),
+                    port.mode()))
         .toList();
   }
 

@@ -570,11 +570,10 @@ class HealthGateTest {
 
     fixture.cluster().lastPass().orElseThrow().plan().steps().stream()
         .filter(SwarmStep.DeployStack.class::isInstance)
-        .forEach(
-            step ->
-                fixture
-                    .cluster()
-                    .markStuck((NodeStep) step, new StepResult.Blocked("port in use", "fix it")));
+        .forEach(step ->
+            fixture
+                .cluster()
+                .markStuck((NodeStep) step, new StepResult.Blocked("port in use", "fix it")));
     advance(31);
     assertGate(Status.PENDING, 1);
   }

@@ -107,22 +107,21 @@ class StartOrderTest {
     fixture
         .desired("shop")
         .services()
-        .forEach(
-            (name, hash) -> {
-              Optional<ContentHash> before =
-                  Optional.ofNullable(services.get(name)).flatMap(ServiceStatus::content);
-              if (!step.get().deferred().contains(name) && !before.equals(Optional.of(hash))) {
-                changed.add(name.value());
-                services.put(
-                    name,
-                    ServiceStatus.builder("image")
-                        .content(Optional.of(hash))
-                        .version(version)
-                        .running(0)
-                        .database(name.value().equals("db"))
-                        .build());
-              }
-            });
+        .forEach((name, hash) -> {
+          Optional<ContentHash> before =
+              Optional.ofNullable(services.get(name)).flatMap(ServiceStatus::content);
+          if (!step.get().deferred().contains(name) && !before.equals(Optional.of(hash))) {
+            changed.add(name.value());
+            services.put(
+                name,
+                ServiceStatus.builder("image")
+                    .content(Optional.of(hash))
+                    .version(version)
+                    .running(0)
+                    .database(name.value().equals("db"))
+                    .build());
+          }
+        });
     assertFalse(changed.isEmpty(), "the step has no effect");
     for (NodeStatus status : input().statuses().values()) {
       Fact<SwarmStatus> swarm =

@@ -155,19 +155,17 @@ class DeployerStacksTest {
     stacks.executePlan();
     assertDeploys(ROOT, "other", PLAIN);
     ApiFixture fixture = stacks.users().fixture();
-    fixture.setUploadSink(
-        (_, request) ->
-            new UploadResult(
-                request.path(),
-                request.path().value().equals("/opt/docker/services/files")
-                    ? UploadResult.UploadState.EXISTS
-                    : UploadResult.UploadState.PENDING));
-    fixture.setVolumeSource(
-        (_, _) ->
-            new DockerVolumes(
-                List.of(
-                    new DockerVolumes.Volume(
-                        "compose_data", Optional.empty(), true, Optional.empty(), false))));
+    fixture.setUploadSink((_, request) ->
+        new UploadResult(
+            request.path(),
+            request.path().value().equals("/opt/docker/services/files")
+                ? UploadResult.UploadState.EXISTS
+                : UploadResult.UploadState.PENDING));
+    fixture.setVolumeSource((_, _) ->
+        new DockerVolumes(
+            List.of(
+                new DockerVolumes.Volume(
+                    "compose_data", Optional.empty(), true, Optional.empty(), false))));
 
     for (String name : List.of("passwords", "pinned", "files", "compose")) {
       assertEquals(403, deploy(dora, name, PLAIN), name);
@@ -364,11 +362,10 @@ class DeployerStacksTest {
     stacks
         .users()
         .fixture()
-        .setRegistryGateway(
-            (_, request) -> {
-              requests.add(request);
-              throw new IOException("no registry");
-            });
+        .setRegistryGateway((_, request) -> {
+          requests.add(request);
+          throw new IOException("no registry");
+        });
 
     assertEquals(403, deploy(dora, "shop", PLAIN.replace("nginx", "127.0.0.1:15999/nginx")));
     assertEquals(List.of(), requests);

@@ -57,14 +57,13 @@ class ImageExistenceCheckTest {
     stacks
         .users()
         .fixture()
-        .setRegistryGateway(
-            (node, request) -> {
-              if (request instanceof RegistryRequest.Inspect inspect) {
-                inspected.add(inspect.image().value());
-                return registry.respond(node, request);
-              }
-              return nodes.respond(node, request);
-            });
+        .setRegistryGateway((node, request) -> {
+          if (request instanceof RegistryRequest.Inspect inspect) {
+            inspected.add(inspect.image().value());
+            return registry.respond(node, request);
+          }
+          return nodes.respond(node, request);
+        });
     assertEquals(200, stacks.deploy("shop", file("1.0"), Map.of()).status());
   }
 

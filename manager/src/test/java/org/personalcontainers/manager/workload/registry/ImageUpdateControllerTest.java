@@ -205,10 +205,9 @@ class ImageUpdateControllerTest {
             Optional.of(new MaintenanceSpec.Window(hour + ":00")), TimeZoneName.UTC, true);
     fixture
         .context()
-        .change(
-            state ->
-                new StateChangeRequest.Proposal.Accepted(
-                    state.withSpec(state.spec().toBuilder().maintenance(settings).build())));
+        .change(state ->
+            new StateChangeRequest.Proposal.Accepted(
+                state.withSpec(state.spec().toBuilder().maintenance(settings).build())));
     check();
     assertEquals(2, updates().size());
 

@@ -34,10 +34,9 @@ class StoppedStackVolumeTest {
     var stopped = new DesiredStack.Stopped(running.content(), Optional.empty());
     fixture
         .cluster()
-        .change(
-            state ->
-                new StateChangeRequest.Proposal.Accepted(
-                    state.withStacks(SortedCopies.with(state.stacks(), stack, stopped))));
+        .change(state ->
+            new StateChangeRequest.Proposal.Accepted(
+                state.withStacks(SortedCopies.with(state.stacks(), stack, stopped))));
   }
 
   private boolean isDetaching() {

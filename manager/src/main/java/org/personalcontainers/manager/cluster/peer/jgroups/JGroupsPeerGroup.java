@@ -182,10 +182,9 @@ public final class JGroupsPeerGroup implements PeerGroup {
     public void receive(Message message) {
       if (message instanceof BytesMessage bytes && bytes.hasArray()) {
         nodeName(message.getSrc())
-            .ifPresent(
-                from ->
-                    PeerFrame.decode(bytes.getArray(), bytes.getOffset(), bytes.getLength())
-                        .ifPresent(frame -> handleFrame(from, message.getSrc(), frame)));
+            .ifPresent(from ->
+                PeerFrame.decode(bytes.getArray(), bytes.getOffset(), bytes.getLength())
+                    .ifPresent(frame -> handleFrame(from, message.getSrc(), frame)));
       }
     }
   }
@@ -205,19 +204,18 @@ public final class JGroupsPeerGroup implements PeerGroup {
    */
   private void respond(NodeName from, Address address, PeerFrame request) {
     boolean accepted = requestPermits.tryAcquire();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            send(address, accepted ? responseTo(from, request) : rejectionOf(request));
-          } catch (IOException e) {
-            // The requester or this manager has left the group, so the response cannot be
-            // delivered.
-          } finally {
-            if (accepted) {
-              requestPermits.release();
-            }
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        send(address, accepted ? responseTo(from, request) : rejectionOf(request));
+      } catch (IOException e) {
+        // The requester or this manager has left the group, so the response cannot be
+        // delivered.
+      } finally {
+        if (accepted) {
+          requestPermits.release();
+        }
+      }
+    });
   }
 
   private PeerFrame responseTo(NodeName from, PeerFrame request) throws IOException {
