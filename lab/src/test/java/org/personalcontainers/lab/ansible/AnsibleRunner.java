@@ -8,7 +8,7 @@ import org.personalcontainers.lab.real.PythonEnvironment;
 record AnsibleRunner(PythonEnvironment python) {
   private static final Path PLAYBOOK = Path.of("../ansible").toAbsolutePath().normalize();
   private static final List<String> REQUIREMENTS =
-      List.of("ansible-core==2.19.14", "ansible-lint==26.10.1");
+      List.of("ansible-core==2.22.1", "ansible-lint==27.1.0");
 
   static AnsibleRunner install() throws Exception {
     return new AnsibleRunner(PythonEnvironment.install("ansible", REQUIREMENTS));

@@ -127,7 +127,14 @@ class NodeInstallOnNodesTest {
     anna.shell("echo hello > /opt/docker/file");
     three.forEach(node -> assertEquals("hello", node.output("cat", "/opt/docker/file")));
     assertEquals("3", anna.shell("docker node ls -q | wc -l"));
-    three.forEach(node -> assertTrue(new InstalledHealFix(node).isLoaded()));
+    for (RealNode node : three) {
+      InstalledHealFix fix = new InstalledHealFix(node);
+      assertTrue(
+          fix.isBuilt(),
+          () -> node.output("tail", "-n20", "/var/log/personal-containers-heal-fix.log"));
+      // The self-heal daemon starts after the volume.
+      Await.until(Duration.ofMinutes(1), node + " to load the heal fix", fix::isLoaded);
+    }
     assertChangesNothing(three);
   }
 
