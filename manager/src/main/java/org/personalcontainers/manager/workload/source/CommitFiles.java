@@ -91,7 +91,9 @@ final class CommitFiles {
   private void countRead() {
     if (++reads > MAX_READS || entries > MAX_ENTRIES) {
       throw new InvalidValueException(
-          "there are too many files", "use a directory with only the files of the stacks");
+          "the stack needs more than %d files and directories, or they have more than %d entries"
+              .formatted(MAX_READS, MAX_ENTRIES),
+          "use a directory with only the files of the stacks");
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.workload.SourceList;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.GitUrl;
+import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.transport.disk.FileTrees;
 
@@ -28,6 +30,7 @@ final class GitClone {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
   private static final int MAX_LISTING_BYTES = 256 * 1024;
+  private static final int MAX_PACK_BYTES = 256 << 20;
   private static final int MAX_ERROR_LENGTH = 300;
   private static final String REF = "refs/heads/followed";
   private static final Pattern ENTRY =
@@ -35,7 +38,7 @@ final class GitClone {
 
   /** A repository must not fill the manager's disk or memory. */
   private static final List<String> LIMITS =
-      List.of("prlimit", "--fsize=" + (256 << 20), "--data=" + (384 << 20), "--core=0");
+      List.of("prlimit", "--fsize=" + MAX_PACK_BYTES, "--data=" + (384 << 20), "--core=0");
 
   private static final List<String> FETCH_SETTINGS =
       List.of(
@@ -73,14 +76,32 @@ final class GitClone {
 
   private final CommandRunner runner;
   private final Path directory;
+  private String loadedCommit = "";
 
   GitClone(CommandRunner runner, Path directory) {
     this.runner = runner;
     this.directory = directory;
   }
 
-  /** The credentials are in files while git runs, because all users can read a command line. */
-  Fetched fetch(SourceList.Settings settings, SourceRecord.Access access) throws IOException {
+  /** Returns whether this process has loaded the commit's stacks, and survived. */
+  boolean hasLoaded(String commit) {
+    return loadedCommit.equals(commit);
+  }
+
+  void markLoaded(String commit) {
+    loadedCommit = commit;
+  }
+
+  /**
+   * The credentials are in files while git runs, because all users can read a command line.
+   *
+   * @param isFresh whether to download everything again
+   */
+  Fetched fetch(SourceList.Settings settings, SourceRecord.Access access, boolean isFresh)
+      throws IOException {
+    if (isFresh || removeLeftovers() > 2L * MAX_PACK_BYTES) {
+      delete();
+    }
     Path secrets = Files.createTempDirectory("git-access");
     try {
       if (Files.notExists(directory.resolve("HEAD"))) {
@@ -104,12 +125,35 @@ final class GitClone {
                   + settings.branch().map(branch -> "refs/heads/" + branch).orElse("HEAD")
                   + ":"
                   + REF));
-      run(FETCH_TIMEOUT, command);
+      try {
+        run(FETCH_TIMEOUT, command);
+      } catch (IOException e) {
+        removeLeftovers();
+        throw e;
+      }
       return new Fetched(
           run("git", "rev-parse", "--verify", REF).strip(), Files.readString(knownHosts));
     } finally {
       FileTrees.delete(secrets);
     }
+  }
+
+  /** Deletes the lock files and incomplete packs of a killed git. Returns the size of the rest. */
+  private long removeLeftovers() throws IOException {
+    if (Files.notExists(directory)) {
+      return 0;
+    }
+    long bytes = 0;
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (file.getFileName().toString().matches("tmp_.*|.*\\.(lock|keep)")) {
+          Files.delete(file);
+        } else {
+          bytes += Files.size(file);
+        }
+      }
+    }
+    return bytes;
   }
 
   private static List<String> accessSettings(GitUrl url, SourceRecord.Access access, Path secrets)
@@ -176,9 +220,56 @@ final class GitClone {
   }
 
   SortedMap<String, Entry> list(Entry parent) throws IOException {
-    String listing = pipe("git ls-tree -z --long \"$0\" | head -c " + MAX_LISTING_BYTES, parent);
+    return list(parent, "");
+  }
+
+  /**
+   * Returns the first of the names that each subdirectory has. It lists no subdirectory, so their
+   * sizes do not matter.
+   */
+  SortedMap<String, String> findInSubdirectories(Entry parent, List<String> names)
+      throws IOException {
+    List<Map.Entry<String, Entry>> directories =
+        list(parent, "-d").entrySet().stream().filter(it -> it.getValue().isDirectory()).toList();
+    StringBuilder questions = new StringBuilder();
+    for (int i = 0; i < directories.size(); i++) {
+      for (String name : names) {
+        questions.append("%s:%s %d %2$s\n".formatted(directories.get(i).getValue().id(), name, i));
+      }
+    }
+    String answers =
+        run(
+            TIMEOUT,
+            List.of(
+                "bash",
+                "-o",
+                "pipefail",
+                "-c",
+                "git cat-file --batch-check='%(rest)' | sed '/ missing$/d'"),
+            questions.toString());
+    SortedMap<String, String> found = new TreeMap<>();
+    answers
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .filter(fields -> names.contains(fields[1]))
+        .forEach(fields ->
+            found.putIfAbsent(directories.get(Integer.parseInt(fields[0])).getKey(), fields[1]));
+    return found;
+  }
+
+  private SortedMap<String, Entry> list(Entry parent, String options) throws IOException {
+    // Status 141 means that head has closed the pipe.
+    String listing =
+        pipe(
+            "{ git ls-tree -z --long %s \"$0\" || [ $? = 141 ]; } | head -c %d"
+                .formatted(options, MAX_LISTING_BYTES),
+            parent);
     if (listing.getBytes(StandardCharsets.UTF_8).length >= MAX_LISTING_BYTES) {
-      throw new IOException("a directory has too many files");
+      throw new InvalidValueException(
+          "a directory has too many entries: its listing exceeds "
+              + MAX_LISTING_BYTES / 1024
+              + " KiB, or about 3,000 names",
+          "move other files into a subdirectory that no stack mounts");
     }
     SortedMap<String, Entry> entries = new TreeMap<>();
     Stream.of(listing.split("\0", -1))
@@ -213,6 +304,10 @@ final class GitClone {
   }
 
   private String run(Duration timeout, List<String> command) throws IOException {
+    return run(timeout, command, "");
+  }
+
+  private String run(Duration timeout, List<String> command, String input) throws IOException {
     List<String> environment =
         List.of(
             "env",
@@ -224,7 +319,9 @@ final class GitClone {
             "GIT_ALLOW_PROTOCOL=https:ssh");
     return output(
         runner.run(
-            timeout, Stream.of(LIMITS, environment, command).flatMap(List::stream).toList()));
+            timeout,
+            Stream.of(LIMITS, environment, command).flatMap(List::stream).toList(),
+            input));
   }
 
   private static String output(CommandRunner.Result result) throws IOException {

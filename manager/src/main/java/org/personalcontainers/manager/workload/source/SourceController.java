@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.personalcontainers.manager.workload.stack.SourceRecord;
 public final class SourceController {
   public static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration MAX_POLL_INTERVAL = Duration.ofHours(1);
 
   /** It is on a disk, and systemd empties it for each start of the manager. */
   public static final Path CACHE = Path.of("/var/tmp");
@@ -46,10 +48,23 @@ public final class SourceController {
     Optional<SourceRecord> source = Optional.empty();
     Optional<SourceRecord.Request> started = Optional.empty();
     Instant polledAt = Instant.EPOCH;
+    Duration interval = POLL_INTERVAL;
+    boolean hasFailed;
     volatile boolean busy;
 
     Follower(GitClone git) {
       this.git = git;
+    }
+
+    /**
+     * Doubles the interval from the second failure on, because each fetch can be a large download.
+     */
+    void schedule(boolean hasSucceeded) {
+      interval =
+          hasSucceeded || !hasFailed
+              ? POLL_INTERVAL
+              : Collections.min(List.of(interval.multipliedBy(2), MAX_POLL_INTERVAL));
+      hasFailed = !hasSucceeded;
     }
   }
 
@@ -111,7 +126,7 @@ public final class SourceController {
     boolean isRequested =
         source.request().isPresent() && !source.request().equals(follower.started);
     if (isRequested
-        || Duration.between(follower.polledAt, now).abs().compareTo(POLL_INTERVAL) >= 0) {
+        || Duration.between(follower.polledAt, now).abs().compareTo(follower.interval) >= 0) {
       follower.started = source.request();
       follower.polledAt = now;
       follower.busy = true;
@@ -125,9 +140,10 @@ public final class SourceController {
     try {
       long spec = context.state().ledger().revision();
       // A failed poll has not applied the change of cluster.yml.
-      poll.run(spec != follower.specRevision || poll.source().status().problem().isPresent());
+      follower.schedule(
+          poll.run(spec != follower.specRevision || poll.source().status().problem().isPresent()));
       follower.specRevision = spec;
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       log.accept("cannot poll source " + poll.source().name() + ": " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

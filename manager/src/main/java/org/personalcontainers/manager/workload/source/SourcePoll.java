@@ -27,27 +27,31 @@ import org.personalcontainers.manager.workload.stack.StackStateLookup;
  * One poll of a source. Each stack has its own result, so a broken one holds up no other.
  *
  * @param source as it was stored when the poll began
- * @param deployments held for each stack, because the heap has no room for the files of several
+ * @param deployments held while a commit is loaded, because the heap has no room for the files of
+ *     several
  */
 record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock deployments) {
   private static final int MAX_STACKS = 100;
   private static final int MAX_MESSAGE_LENGTH = 600;
 
-  void run(boolean hasSpecChanged) throws IOException, InterruptedException {
+  private static final int MAX_LOADS = 2;
+
+  /** Returns false if the repository cannot be read. */
+  boolean run(boolean hasSpecChanged) throws InterruptedException {
     String knownHosts = source.access().knownHosts();
     try {
-      GitClone.Fetched head = git.fetch(source.settings(), source.access());
+      GitClone.Fetched head = git.fetch(source.settings(), source.access(), source.isForced());
       knownHosts = head.knownHosts();
       apply(head.commit(), hasSpecChanged);
       finish(Optional.of(head.commit()), Optional.empty(), knownHosts);
+      return true;
     } catch (InvalidValueException e) {
       finish(
           source.status().commit(),
           Optional.of(new SourceList.Problem(e.problem(), e.remedy())),
           knownHosts);
+      return true;
     } catch (IOException | UncheckedIOException e) {
-      // A killed git leaves lock files and incomplete packs.
-      git.delete();
       String access =
           source.settings().url().isHttps()
               ? "the login"
@@ -60,6 +64,7 @@ record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock de
                   "check the server, the URL, the branch, and %s; then run: pcctl source sync %s"
                       .formatted(access, source.name()))),
           knownHosts);
+      return false;
     }
   }
 
@@ -84,15 +89,53 @@ record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock de
         && source.status().stacks().keySet().stream().noneMatch(isDue)) {
       return;
     }
+    deployments.lockInterruptibly();
+    try {
+      load(commit, isDue);
+    } finally {
+      deployments.unlock();
+    }
+  }
+
+  /** Runs with the lock, so that only the source that stopped the leader has an unfinished load. */
+  private void load(String commit, Predicate<String> isDue)
+      throws IOException, InterruptedException {
+    int loads = source.unfinishedLoads(commit);
+    if (loads >= MAX_LOADS) {
+      throw new InvalidValueException(
+          "commit %s is skipped, because the leader stopped twice while it loaded that commit"
+              .formatted(SourceList.shortCommit(commit)),
+          "push another commit; or, to try this one again, run: pcctl source sync "
+              + source.name());
+    }
+    // Later polls of the same leader are not recorded, so that an idle cluster writes nothing.
+    if (loads > 0 || !git.hasLoaded(commit)) {
+      setLoading(Optional.of(new SourceRecord.Loading(commit, loads + 1)));
+    }
+    try {
+      syncAll(commit, isDue);
+    } catch (InvalidValueException | IOException | UncheckedIOException e) {
+      finishLoading(commit);
+      throw e;
+    }
+    finishLoading(commit);
+  }
+
+  private void finishLoading(String commit) {
+    git.markLoaded(commit);
+    setLoading(Optional.empty());
+  }
+
+  private void setLoading(Optional<SourceRecord.Loading> loading) {
+    SourceRecord.update(context, source.name(), it -> it.withLoading(loading));
+  }
+
+  private void syncAll(String commit, Predicate<String> isDue)
+      throws IOException, InterruptedException {
     SortedMap<String, String> composeFiles = composeFiles(commit);
     for (var directory : composeFiles.entrySet()) {
       if (isDue.test(directory.getKey())) {
-        deployments.lockInterruptibly();
-        try {
-          sync(directory.getKey(), directory.getValue(), commit);
-        } finally {
-          deployments.unlock();
-        }
+        sync(directory.getKey(), directory.getValue(), commit);
       }
     }
     source
@@ -117,23 +160,14 @@ record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock de
   }
 
   /** Returns the name of the compose file in each directory that has one. */
-  private SortedMap<String, String> composeFiles(String commit) {
-    CommitFiles files = new CommitFiles(git, commit);
-    SortedMap<String, String> found = new TreeMap<>();
-    for (var child :
-        files
-            .find(root())
-            .filter(GitClone.Entry::isDirectory)
-            .map(files::list)
-            .orElseGet(TreeMap::new)
-            .entrySet()) {
-      if (child.getValue().isDirectory() && child.getKey().matches("[^.\\p{C}]\\P{C}{0,99}")) {
-        ComposeProject.FILE_NAMES.stream()
-            .filter(files.list(child.getValue())::containsKey)
-            .findFirst()
-            .ifPresent(name -> found.put(child.getKey(), name));
-      }
-    }
+  private SortedMap<String, String> composeFiles(String commit) throws IOException {
+    Optional<GitClone.Entry> root =
+        new CommitFiles(git, commit).find(root()).filter(GitClone.Entry::isDirectory);
+    SortedMap<String, String> found =
+        root.isPresent()
+            ? git.findInSubdirectories(root.get(), ComposeProject.FILE_NAMES)
+            : new TreeMap<>();
+    found.keySet().removeIf(name -> !name.matches("[^.\\p{C}]\\P{C}{0,99}"));
     if ((found.isEmpty() && source.status().stacks().isEmpty()) || found.size() > MAX_STACKS) {
       throw new InvalidValueException(
           "commit %s has %d files like %s"
@@ -280,6 +314,7 @@ record SourcePoll(ApiContext context, SourceRecord source, GitClone git, Lock de
                     new SourceRecord.Access(
                         it.access().login(), it.access().ca(), it.access().key(), knownHosts),
                     new SourceList.Status(commit, problem, it.status().stacks()),
-                    Optional.empty()));
+                    Optional.empty(),
+                    it.loading()));
   }
 }

@@ -69,7 +69,8 @@ public record SourceService(ApiContext context) {
             Optional.empty(),
             old.map(it -> it.status().stacks()).orElseGet(TreeMap::new));
     SourceRecord source =
-        new SourceRecord(name, settings, access, status, Optional.empty()).withRequest(false);
+        new SourceRecord(name, settings, access, status, Optional.empty(), Optional.empty())
+            .withRequest(false);
     if (!request.isDryRun()) {
       context.write(source.write(documents));
     }

@@ -25,13 +25,15 @@ import org.personalcontainers.manager.store.StoredDocument;
  * A stored Git source. It is written only when it changes.
  *
  * @param request the poll that a user has asked for, until it has finished
+ * @param loading the commit that a leader has begun to load, until it has finished
  */
 public record SourceRecord(
     SourceName name,
     SourceList.Settings settings,
     Access access,
     SourceList.Status status,
-    Optional<Request> request) {
+    Optional<Request> request,
+    Optional<Loading> loading) {
   private static final String KIND = "source";
   private static final int MAX_ATTEMPTS = 5;
   private static final JsonCodec<SourceRecord> CODEC = JsonCodec.stored(SourceRecord.class);
@@ -55,6 +57,8 @@ public record SourceRecord(
   }
 
   public record Request(String id, boolean force) {}
+
+  public record Loading(String commit, int attempts) {}
 
   public static List<StoredDocument> documents(SortedMap<DocumentName, StoredDocument> all) {
     return all.values().stream()
@@ -135,17 +139,30 @@ public record SourceRecord(
         settings,
         access,
         new SourceList.Status(status.commit(), status.problem(), stacks),
-        request);
+        request,
+        loading);
   }
 
-  /** Asks for a poll. An unfinished request stays forced. */
+  /**
+   * Asks for a poll. An unfinished request stays forced, and an interrupted commit is tried again.
+   */
   public SourceRecord withRequest(boolean force) {
     return new SourceRecord(
         name,
         settings,
         access,
         status,
-        Optional.of(new Request(UUID.randomUUID().toString(), force || isForced())));
+        Optional.of(new Request(UUID.randomUUID().toString(), force || isForced())),
+        Optional.empty());
+  }
+
+  /** Returns how often a leader has begun to load the commit without finishing. */
+  public int unfinishedLoads(String commit) {
+    return loading.filter(it -> it.commit().equals(commit)).map(Loading::attempts).orElse(0);
+  }
+
+  public SourceRecord withLoading(Optional<Loading> next) {
+    return new SourceRecord(name, settings, access, status, request, next);
   }
 
   public boolean isForced() {

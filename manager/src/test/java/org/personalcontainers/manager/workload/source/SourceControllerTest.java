@@ -9,9 +9,12 @@ import static org.personalcontainers.manager.api.UserApiFixture.ROOT;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,8 @@ class SourceControllerTest {
   private final ApiFixture fixture = stacks.users().fixture();
   @TempDir Path repository;
   @TempDir Path cache;
+  private final List<String> commands = new ArrayList<>();
+  private Consumer<String> beforeCommand = commands::add;
   private SourceController controller;
 
   @BeforeEach
@@ -54,13 +59,15 @@ class SourceControllerTest {
 
   private void changeLeader() {
     CommandRunner local =
-        (timeout, argv, input) ->
-            RUNNER.run(
-                timeout,
-                argv.stream()
-                    .map(it -> it.replace(URL, repository.toString()).replace("https:ssh", "file"))
-                    .toList(),
-                input);
+        (timeout, argv, input) -> {
+          beforeCommand.accept(String.join(" ", argv));
+          return RUNNER.run(
+              timeout,
+              argv.stream()
+                  .map(it -> it.replace(URL, repository.toString()).replace("https:ssh", "file"))
+                  .toList(),
+              input);
+        };
     controller =
         new SourceController(fixture.context(), local, cache, Runnable::run, Assertions::fail);
   }
@@ -142,9 +149,74 @@ class SourceControllerTest {
 
     var before = Map.copyOf(stacks.cluster().documents());
     poll();
+    assertEquals(before, stacks.cluster().documents());
+
+    SourceRecord source = source();
     changeLeader();
     poll();
-    assertEquals(before, stacks.cluster().documents());
+    assertEquals(source, source());
+  }
+
+  @Test
+  void commitThatStoppedTwoLeadersWaitsForSyncOrNextCommit() throws Exception {
+    for (int revision = 1; revision <= 2; revision++) {
+      beforeCommand =
+          command -> {
+            if (command.contains("cat-file blob")) {
+              throw new OutOfMemoryError();
+            }
+          };
+      String text = APP + "    user: '" + revision + "'";
+      assertThrows(OutOfMemoryError.class, () -> push("a/compose.yml", text));
+      changeLeader();
+      assertThrows(OutOfMemoryError.class, this::poll);
+      for (int leader = 0; leader < 2; leader++) {
+        changeLeader();
+        poll();
+        assertTrue(source().status().problem().orElseThrow().message().contains("is skipped"));
+      }
+
+      beforeCommand = commands::add;
+      if (revision == 1) {
+        call(WorkloadApi.SYNC_SOURCE.call(new SourceList.SyncRequest(false)));
+        poll();
+      } else {
+        push("a/compose.yml", APP);
+      }
+      assertRevisions(revision, "a");
+      assertEquals(Optional.empty(), source().status().problem());
+    }
+  }
+
+  @Test
+  void failingSourceKeepsItsCloneAndBacksOff() throws Exception {
+    push("a/compose.yml", APP);
+    shell(
+        "mv .git hidden && for clone in "
+            + cache
+            + "/*; do touch $clone/refs/heads/followed.lock; done");
+    commands.clear();
+    for (int minute = 0; minute < 16; minute++) {
+      poll();
+    }
+    assertEquals(5, commands.stream().filter(it -> it.contains(" fetch ")).count());
+
+    shell("mv hidden .git");
+    fixture.advanceClock(Duration.ofMinutes(16));
+    push("a/compose.yml", APP + "    user: '1'");
+    assertRevisions(2, "a");
+    assertTrue(commands.stream().noneMatch(it -> it.contains("git init")), commands::toString);
+  }
+
+  @Test
+  void largeDirectoryBlocksNoOtherStack() throws Exception {
+    shell(
+        "mkdir photos b && (cd photos && seq 8000 | xargs touch) && cp photos/* b && for i in $(seq 600); do mkdir d$i; echo $i > d$i/x; done");
+    push("a/compose.yml", APP, "b/compose.yml", APP);
+
+    assertRevisions(1, "a");
+    assertProblem("b", State.REJECTED, "too many entries");
+    assertEquals(Set.of("a", "b"), source().status().stacks().keySet());
   }
 
   @Test
