@@ -95,6 +95,7 @@ security:
   - DoctorOnNodesTest lab=ingress
   - IngressSecurityOnNodesTest lab=ingress
   - HostSecurityOnNodesTest lab=ingress
+  - ComposeDifferentialTest
   - DeployerOnNodesTest
   - OpenApiOnNodeTest
   - UsersOnNodesTest

@@ -17,6 +17,8 @@ services:
     environment:
       # Skips the page on which any visitor could choose the database.
       UPTIME_KUMA_DB_TYPE: sqlite
+    # For the ping monitors.
+    cap_add: [NET_RAW]
     configs:
       # Below /app, the script finds the app's Socket.IO client.
       - {source: create_admin, target: /app/create-admin.cjs}

@@ -151,7 +151,7 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
 
     /** Skips sources with a template, which swarm expands for each task. */
     private static Optional<HostPath> path(ServiceMount mount) {
-      return mount instanceof ServiceMount.HostBind(var source, var _) && !source.contains("{{")
+      return mount instanceof ServiceMount.HostBind(var source, var _, _) && !source.contains("{{")
           ? VolumeMount.hostPath(source)
           : Optional.empty();
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Gatherers;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.jobs.MonotonicClock;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.status.Fact;
 
 /**
@@ -22,7 +23,7 @@ import org.personalcontainers.core.status.Fact;
  */
 final class DockerRoutingSource implements RoutingSource {
   private static final String SERVICES =
-      DockerApiClient.filtered("/services", "label", List.of(RoutingSnapshot.ENABLE_LABEL));
+      DockerApiClient.filtered("/services", "label", List.of(TraefikLabels.ENABLE));
   private static final String NETWORKS =
       DockerApiClient.filtered("/networks", "scope", List.of("swarm"));
 

@@ -162,7 +162,13 @@ public final class DockerSocketProxy implements RequestHandler {
     Fact<RoutingSnapshot> snapshot = passes.isPolling() ? awaitChange() : snapshots.forNewPass();
     return passes.tryStart()
         ? list(
-            snapshot, it -> it.services().stream().map(labels::rewrite).toList(), service -> true)
+            snapshot,
+            it ->
+                it.services().stream()
+                    .filter(TraefikLabelRewriter::hasValidBackend)
+                    .map(labels::rewrite)
+                    .toList(),
+            service -> true)
         : ServerResponse.error(ErrorCode.UNAVAILABLE, "the agent on this node is shutting down");
   }
 

@@ -3,8 +3,10 @@ package org.personalcontainers.agent.ingress;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.compose.TraefikLabels;
 
 /**
  * The swarm state that the ingress can read, filtered by {@link ResponseFilter}: the exposed
@@ -12,15 +14,6 @@ import java.util.stream.Collectors;
  */
 record RoutingSnapshot(
     List<ObjectNode> services, List<ObjectNode> networks, List<ObjectNode> tasks) {
-  /** Services without this label are hidden, regardless of Traefik's default. */
-  static final String ENABLE_LABEL = "traefik.enable";
-
-  /**
-   * The values that Traefik parses as true. A service with any other value, such as a template, is
-   * hidden.
-   */
-  private static final Set<String> TRUE_VALUES = Set.of("1", "t", "T", "true", "True", "TRUE");
-
   /** The states of a task that has a node, and that the node starts without further orders. */
   private static final Set<String> STARTING_STATES =
       Set.of("assigned", "accepted", "preparing", "ready", "starting");
@@ -103,7 +96,8 @@ record RoutingSnapshot(
   }
 
   private static boolean isExposed(ObjectNode service) {
-    return TRUE_VALUES.contains(service.path("Spec").path("Labels").path(ENABLE_LABEL).asText());
+    JsonNode enable = service.path("Spec").path("Labels").path(TraefikLabels.ENABLE);
+    return TraefikLabels.isEnabled(Map.of(TraefikLabels.ENABLE, enable.asText()));
   }
 
   private static List<ObjectNode> tasksOf(List<ObjectNode> services, List<ObjectNode> tasks) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RevokedKeys;
@@ -240,10 +241,10 @@ class DockerSocketProxyLeakTest {
       return array.add(MARKER_NODE);
     }
     if (node instanceof ObjectNode object) {
-      boolean labels = object.has(RoutingSnapshot.ENABLE_LABEL);
+      boolean labels = object.has(TraefikLabels.ENABLE);
       object.properties().forEach(field -> field.setValue(plantMarker(field.getValue())));
       if (labels) {
-        object.put(RoutingSnapshot.ENABLE_LABEL, "true");
+        object.put(TraefikLabels.ENABLE, "true");
         object.remove(List.of("com.docker.stack.namespace"));
         object.properties().removeIf(label -> isOtherTraefikLabel(label.getKey()));
       }
@@ -253,7 +254,7 @@ class DockerSocketProxyLeakTest {
   }
 
   private static boolean isOtherTraefikLabel(String label) {
-    return label.startsWith("traefik.") && !label.equals(RoutingSnapshot.ENABLE_LABEL);
+    return label.startsWith("traefik.") && !label.equals(TraefikLabels.ENABLE);
   }
 
   @Test

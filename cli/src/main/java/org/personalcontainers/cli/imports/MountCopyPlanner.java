@@ -18,6 +18,7 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.MountOptions;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.SystemPaths;
@@ -153,7 +154,8 @@ final class MountCopyPlanner {
             .filter(it -> StorageChoices.normalize(it.target()).equals(actual.target()))
             .findFirst();
     ServiceMount mount =
-        declared.orElse(new ServiceMount.Volume(Optional.empty(), actual.target()));
+        declared.orElse(
+            new ServiceMount.Volume(Optional.empty(), actual.target(), MountOptions.NONE));
     String source = StorageChoices.sourceOf(service.name(), mount);
     boolean isRelative = mount instanceof ServiceMount.LocalBind;
     if (mount instanceof ServiceMount.Ephemeral) {

@@ -18,6 +18,7 @@ import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.image.AutoUpdate;
@@ -158,7 +159,7 @@ public final class AppComposeFile {
     String router = "traefik.http.routers." + app.name();
     String loadBalancer = "traefik.http.services." + app.name() + ".loadbalancer";
     Map<String, String> labels = new LinkedHashMap<>();
-    labels.put("traefik.enable", "true");
+    labels.put(TraefikLabels.ENABLE, "true");
 
     labels.put(router + ".rule", rule(web));
     labels.put(router + ".entrypoints", web.entryPoint().label());

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ComposeFile;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.InvalidValueException;
 
@@ -81,7 +82,7 @@ public final class TraefikHostNames {
   private static SortedSet<CertificateDomain> of(
       SortedMap<String, String> labels, Predicate<String> entryPoints) {
     SortedSet<CertificateDomain> names = new TreeSet<>();
-    if ("true".equalsIgnoreCase(labels.getOrDefault("traefik.enable", ""))) {
+    if (TraefikLabels.isEnabled(labels)) {
       labels.forEach((label, text) -> {
         names.addAll(of(RULE.matcher(label), labels, entryPoints, hosts(text)));
         names.addAll(

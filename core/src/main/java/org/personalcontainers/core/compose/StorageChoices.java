@@ -164,11 +164,11 @@ public record StorageChoices(SortedMap<String, Choice> bySource) {
   public static String sourceOf(ServiceName service, ServiceMount mount) {
     return normalize(
         switch (mount) {
-          case ServiceMount.HostBind(String source, _) -> source;
-          case ServiceMount.LocalBind(var source, _) -> source.value();
-          case ServiceMount.Volume(var key, String target) ->
+          case ServiceMount.HostBind(String source, _, _) -> source;
+          case ServiceMount.LocalBind(var source, _, _) -> source.value();
+          case ServiceMount.Volume(var key, String target, _) ->
               key.map(ResourceName::value).orElse(service + ":" + target);
-          case ServiceMount.Ephemeral(String target) -> service + ":" + target;
+          case ServiceMount.Ephemeral(_, _, String target, _) -> service + ":" + target;
         });
   }
 }

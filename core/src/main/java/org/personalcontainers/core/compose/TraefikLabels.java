@@ -18,39 +18,20 @@ import org.personalcontainers.core.spec.StackName;
  * subset of the same labels. Traefik ignores the case of names and options.
  */
 public final class TraefikLabels {
+  public static final String ENABLE = "traefik.enable";
+
   private static final Pattern DEFINITION =
       Pattern.compile("traefik\\.\\w+\\.(router|service|middleware)s\\.([^.\\[]+).*");
   private static final Pattern REFERENCE =
       Pattern.compile(
           "traefik\\.\\w+\\.\\w+\\.[^.]+(?:\\.chain|\\.errors)?\\.(service|middleware)s?");
   private static final Pattern HOSTS = Pattern.compile("host(?:sni|header)?\\s*\\(([^()]*)\\)");
-  private static final Pattern QUOTED = Pattern.compile("[`\"]([^`\"]+?)\\.*[`\"]");
-
-  /** Omits TCP and UDP, and the options that name a file, a server's URL or a transport. */
-  private static final Pattern SAFE_LABEL =
-      Pattern.compile(
-          """
-          traefik\\.(enable | (swarm|docker)\\.(network|lbswarm) | http\\.(
-            routers\\.NAME\\.(rule | entrypoints | priority | service | middlewares | tls
-              | tls\\.(certresolver | domains\\[\\d+]\\.(main|sans)) | observability\\.NAME)
-            | services\\.NAME\\.loadbalancer\\.(server\\.(port|scheme) | passhostheader | strategy
-              | (sticky | healthcheck | responseforwarding)\\.OPTION)
-            | middlewares\\.NAME\\.(compress | contenttype | chain\\.middlewares
-              | errors\\.(status|service|query) | ratelimit\\.(average|period|burst)
-              | (basic|digest)auth\\.(users|realm|headerfield|removeheader)
-              | forwardauth\\.(address | trustforwardheader | auth\\w+)
-              | (addprefix | buffering | circuitbreaker | compress | headers | inflightreq | retry
-                | ip(allow|white)list | ratelimit\\.sourcecriterion | redirect(regex|scheme)
-                | (replacepath|stripprefix)(regex)?)\\.OPTION)))
-          """
-              .replace("NAME", "[\\w-]+")
-              .replace("OPTION", "[\\w.-]+"),
-          Pattern.COMMENTS);
+  private static final Pattern QUOTED = Pattern.compile("[`\"]([^`\"]++)[`\"]");
 
   /** A matcher of a rule. The first group is set if it matches one literal host name. */
   private static final Pattern MATCHER =
       Pattern.compile(
-          "(Host\\((?:`[\\w.-]+`|\"[\\w.-]+\")\\))|\\w+\\((?:`[^`]*`|\"[^\"\\\\]*\"|[, ])*+\\)");
+          "(Host\\((?:`[\\w.-]+`|\"[\\w.-]+\")\\))|\\b\\w++\\((?:`[^`]*`|\"[^\"\\\\]*\"|[, ])*+\\)");
 
   /** Host names (H), optionally narrowed by other matchers (M). && binds more tightly than ||. */
   private static final String TERM = "(?:H|\\(H(?:\\|\\|H)*+\\))(?:&&!?(?:[HM]|\\([HM!&|]+\\)))*+";
@@ -60,9 +41,9 @@ public final class TraefikLabels {
 
   private TraefikLabels() {}
 
-  /** Returns whether Traefik reads the labels of the service. */
+  /** Returns whether the ingress routes the service. Nothing else decides this. */
   public static boolean isEnabled(Map<String, String> labels) {
-    return Set.of("1", "t", "true").contains(lowerCase(labels.getOrDefault("traefik.enable", "")));
+    return TraefikValue.isTrue(labels.getOrDefault(ENABLE, ""));
   }
 
   /** Returns the addresses outside the stack to which the labels make the ingress send requests. */
@@ -84,7 +65,8 @@ public final class TraefikLabels {
     labels.forEach((label, value) -> addNames(names, lowerCase(label), lowerCase(value)));
     hosts(labels).forEach(host -> names.add("host name " + host));
     if (!names.isEmpty()
-        && labels.keySet().stream().noneMatch(label -> lowerCase(label).contains(".routers."))) {
+        && labels.keySet().stream()
+            .noneMatch(label -> label.matches("traefik\\.(?is)\\w+\\.routers\\..*"))) {
       // Traefik creates a router for a service that defines none.
       names.add("Traefik router " + lowerCase(swarmService).replaceAll("[^a-z0-9]+", "-"));
     }
@@ -110,7 +92,7 @@ public final class TraefikLabels {
                 && lowerCase(label.getKey()).endsWith(".rule"))
         .flatMap(label -> HOSTS.matcher(lowerCase(label.getValue())).results())
         .flatMap(hosts -> QUOTED.matcher(hosts.group(1)).results())
-        .map(host -> host.group(1))
+        .map(host -> host.group(1).replaceFirst("(?<=[^.])\\.++$", ""))
         .toList();
   }
 
@@ -126,8 +108,12 @@ public final class TraefikLabels {
     if (!label.startsWith("traefik.")) {
       return Optional.empty();
     }
-    if (!SAFE_LABEL.matcher(label).matches()) {
+    Optional<TraefikValue> type = TraefikValue.ofLabel(name);
+    if (type.isEmpty()) {
       return Optional.of(name + " can affect other stacks or read the ingress's files");
+    }
+    if (!type.get().accepts(value)) {
+      return Optional.of(name + " must be " + type.get().expected());
     }
     if (REFERENCE.matcher(label).matches()
         && !references(value).allMatch(other -> other.matches("[\\w-]+"))) {

@@ -54,6 +54,19 @@ class ArchitectureTest {
   }
 
   @Test
+  void onlyTheAuthorizerMarksRevisionsAsAuthorized() {
+    assertEquals(
+        Set.of("StackAuthorizer"),
+        CLASSES
+            .get(ArchitectureRules.PRODUCT.root() + ".manager.workload.stack.AuthorizedRevision")
+            .getConstructors()
+            .stream()
+            .flatMap(constructor -> constructor.getAccessesToSelf().stream())
+            .map(access -> access.getOriginOwner().getSimpleName())
+            .collect(Collectors.toSet()));
+  }
+
+  @Test
   void coversEveryModule() {
     Set<String> modules =
         CLASSES.stream()

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +20,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.CommandResult;
@@ -133,6 +138,135 @@ class DeployerOnNodesTest {
     assertForbidden("links", bind("services"));
     succeed(exports + "pcctl stack rm links --yes");
     assertForbidden("links", link);
+  }
+
+  @Test
+  void cannotMountTheNodeThroughRollback() {
+    String mount =
+        "    volumes: [\"${PCCTL_LOGIN:+a:/x\\0/host\\0/:rw,}/data\"]\nvolumes: {a: {x-storage: local}}\n";
+    succeed(exports + deployCommand("evil", HTTPD + mount));
+    succeed(
+        exports
+            + deployCommand("evil", HTTPD + "    environment: {X: 'http://127.0.0.1:7675/'}\n"));
+
+    CommandResult result = run(exports + "pcctl stack rollback evil --to 1 --yes 2>&1");
+
+    assertFalse(result.ok(), result.toString());
+    assertTrue(
+        result.out().contains("services.web.volumes[0]: the value contains a NUL"), result.out());
+    assertEquals(
+        "null",
+        pi1.shell(
+            "docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Mounts}}' evil_web"));
+    succeed(exports + "pcctl stack rm evil --yes");
+  }
+
+  /** With a raw socket, an app could take Traefik's address on the bridge, and read logins. */
+  @Test
+  void adminsContainerHasNoRawSocketsEither() {
+    String mask =
+        pi1.shell(
+            "docker exec $(docker ps -qf name=podinfo_app) cat /proc/1/status | awk '/^CapBnd/ {print $2}'");
+    assertEquals(1, Long.parseLong(mask, 16) & 1, "CAP_CHOWN");
+    assertEquals(0, Long.parseLong(mask, 16) & 1 << 13, "CAP_NET_RAW");
+  }
+
+  /** Tries each value in each option of a backend, and deploys all that a deployer can set. */
+  @Test
+  void traefikHasNoBackendOutsideTheService() throws IOException {
+    List<String> values =
+        List.of(
+            "9898",
+            "09898",
+            "https",
+            "H2C",
+            "/healthz",
+            "?a=b",
+            "1s",
+            "podinfo_app",
+            "9898@podinfo_app:9898",
+            "@podinfo_app",
+            "http://podinfo_app:9898/?",
+            "//podinfo_app:9898/",
+            "\\\\podinfo_app",
+            " //podinfo_app",
+            "9898#",
+            "9898\n");
+    List<String> options =
+        List.of(
+            "server.port",
+            "Server.Scheme",
+            "server.url",
+            "servers[0].url",
+            "serverstransport",
+            "healthcheck.port",
+            "healthcheck.scheme",
+            "healthcheck.path",
+            "healthcheck.hostname",
+            "healthcheck.mode",
+            "healthcheck.interval");
+    StringBuilder file =
+        new StringBuilder("networks: {proxy_traefik: {external: true}}\nservices:\n");
+    file.append(
+        "  web:\n    image: "
+            + LabIngress.PODINFO
+            + "\n    networks: [proxy_traefik]\n    deploy:\n      labels:\n");
+    file.append(
+        "        traefik.enable: '1'\n        traefik.http.routers.hop.rule: Host(`hop.lab.test`)\n        traefik.http.routers.hop.service: hop0\n");
+    int count = 0;
+    for (String option : options) {
+      for (String value : values) {
+        String prefix = "traefik.http.services.hop" + count + ".loadbalancer.";
+        if (TraefikLabels.privilege(prefix + option, value).isEmpty()) {
+          file.append("        \"" + prefix + option + "\": " + YamlScalars.format(value) + "\n");
+          file.append(
+              option.equals("server.port") ? "" : "        " + prefix + "server.port: '9898'\n");
+          count++;
+        }
+      }
+    }
+    assertTrue(count > 20, file.toString());
+    succeed(exports + deployCommand("hop", file.toString()));
+    succeed(
+        deployCommand(
+            "api",
+            ROUTED
+                .formatted(
+                    "traefik.http.routers.api.rule: Host(`api.lab.test`)\n        traefik.http.routers.api.service: api@internal")
+                .replace(
+                    "services.own.loadbalancer.server.port: \"9898\"",
+                    "services.nas.loadbalancer.server.url: http://nas:5000")));
+    // No manager checks this one, as it did not check those that an earlier version deployed.
+    pi1.shell(
+        "docker service create -q --no-resolve-image --name unchecked --network proxy_traefik -l traefik.enable=true"
+            + " -l traefik.http.services.unchecked.loadbalancer.server.port=80@podinfo_app:9898 "
+            + LabIngress.PODINFO);
+
+    String query = "curl -fsk --connect-to ::127.0.0.1 https://api.lab.test/api/rawdata";
+    Await.until(
+        TIMEOUT,
+        "Traefik to list the services",
+        () -> pi1.run("sh", "-c", query + " | grep -q hop0@swarm").ok());
+    JsonNode services = new ObjectMapper().readTree(pi1.shell(query)).path("services");
+    String own =
+        pi1.shell(
+            "docker inspect -f '{{.NetworkSettings.Networks.proxy_traefik.IPAddress}}' $(docker ps -qf name=hop_web)");
+    for (int i = 0; i < count; i++) {
+      JsonNode balancer = services.path("hop" + i + "@swarm").path("loadBalancer");
+      assertEquals(1, balancer.path("servers").size(), balancer.toString());
+      URI server = URI.create(balancer.at("/servers/0/url").asText());
+      assertEquals(own, server.getHost(), balancer.toString());
+      assertEquals(
+          own,
+          server.resolve(balancer.at("/healthCheck/path").asText()).getHost(),
+          balancer.toString());
+      assertTrue(balancer.at("/healthCheck/scheme").asText().matches("\\w*"), balancer.toString());
+      assertFalse(balancer.at("/healthCheck/followRedirects").asBoolean(), balancer.toString());
+    }
+    assertEquals(
+        "http://nas:5000", services.path("nas@swarm").at("/loadBalancer/servers/0/url").asText());
+    assertFalse(services.has("unchecked@swarm"));
+    succeed("docker service rm unchecked && pcctl stack rm api --yes && pcctl stack rm hop --yes");
   }
 
   @Test

@@ -20,6 +20,7 @@ class ServiceDiscoveryOnNodesTest {
         client: &service
           image: postgres:17
           command: [sleep, 1d]
+          cap_add: [NET_RAW]
           stop_grace_period: 1s
           healthcheck: {test: "true", interval: 1s}
           deploy: {placement: {constraints: [node.hostname == @NODE@]}}

@@ -57,6 +57,7 @@ class StartOrderOnNodesTest {
         proxy:
           image: postgres:17
           command: [sh, -c, "ping -c 1 web && exec sleep 1d"]
+          cap_add: [NET_RAW]
           stop_grace_period: 1s
           depends_on: [web]
         undeclared:

@@ -8,10 +8,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.DockerComposeFile;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
@@ -27,6 +30,11 @@ import org.personalcontainers.core.status.SwarmStatus;
  */
 public record DockerStackDeployCommand(
     CommandRunner runner, Path runDirectory, Supplier<Fact<SwarmStatus>> cluster) {
+  /** Docker gets no file that was not parsed, because it could read it differently. */
+  static final DaemonResult UNREADABLE =
+      new DaemonResult.Rejected(
+          "this agent cannot parse the stack's compose file; upgrade all nodes to the same version, and deploy the stack again");
+
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String NO_CONFIG = "/nonexistent";
   private static final int MAX_ERROR_LENGTH = 300;
@@ -93,22 +101,20 @@ public record DockerStackDeployCommand(
     }
   }
 
-  /** Deploys the given services and removes the stack's other services. */
-  DaemonResult deployAndPrune(StackName name, RenderedStack stack) {
-    return run(stack, NO_CONFIG, "--prune", name.value());
-  }
-
   private DaemonResult run(RenderedStack stack, String configDirectory, String... arguments) {
+    Optional<String> input = ComposeYaml.parse(stack).map(DockerComposeFile::print);
+    if (input.isEmpty()) {
+      return UNREADABLE;
+    }
     List<String> argv = new ArrayList<>(ENVIRONMENT);
     argv.add("DOCKER_CONFIG=" + configDirectory);
     argv.addAll(DEPLOY);
     argv.addAll(List.of(arguments));
-    CommandRunner.Result result = runner.run(TIMEOUT, argv, stack.compose());
+    CommandRunner.Result result = runner.run(TIMEOUT, argv, input.get());
     // The CLI of Docker 25 does not have this option, and always detaches.
     if (result instanceof CommandRunner.Exited(_, _, String stderr)
         && stderr.startsWith("unknown flag: --detach")) {
-      result =
-          runner.run(TIMEOUT, argv.stream().filter(not(DETACH::equals)).toList(), stack.compose());
+      result = runner.run(TIMEOUT, argv.stream().filter(not(DETACH::equals)).toList(), input.get());
     }
     return switch (result) {
       case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->

@@ -90,7 +90,7 @@ public record LocalDataPlacement(
    */
   public static Fact<RenderedStack> pinToVolumes(DockerApiClient api, RenderedStack stack) {
     if (!(NamedVolumes.hasPins(stack)
-        && ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+        && ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, var _))) {
       return Fact.known(stack);
     }
@@ -119,7 +119,7 @@ public record LocalDataPlacement(
    * already running are first pinned in place, without any other change.
    */
   public RenderedStack apply(DockerApiClient api, RenderedStack stack, Set<ServiceName> services) {
-    if (!(ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+    if (!(ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
         instanceof ComposeParseResult.Parsed(var file, var _))) {
       return stack;
     }
@@ -128,7 +128,7 @@ public record LocalDataPlacement(
     labels.replaceAll((_, _) -> "true");
     String pinned = ComposeYaml.withConstraints(file, constraints);
     return stack.withCompose(
-        ComposeYaml.parse("-", pinned, VariableValues.NONE)
+        ComposeYaml.parseStored("-", pinned, VariableValues.NONE)
                 instanceof ComposeParseResult.Parsed(var constrained, var _)
             ? ComposeYaml.withDeployLabel(constrained, PINNED_LABEL, labels)
             : pinned);

@@ -46,7 +46,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
   /** Returns the stack with the label on each service that gets a credential. */
   RenderedStack label(RenderedStack stack) {
     if (credentials.isEmpty()
-        || !(ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+        || !(ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed parsed)) {
       return stack;
     }

@@ -91,10 +91,10 @@ public final class StackOperations {
       List<SwarmStackService> running,
       Set<ServiceName> deferred,
       ServiceCredentials logins) {
-    return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+    return ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, var notices)
         ? deploy(name, stack, new RunningStackDiff(file, running, deferred), logins)
-        : withConfigsAndSecrets(name, stack, () -> runner.deployAndPrune(name, stack));
+        : DockerStackDeployCommand.UNREADABLE;
   }
 
   private DaemonResult deploy(
@@ -156,7 +156,7 @@ public final class StackOperations {
    */
   private static RenderedStack withMtu(RenderedStack stack, int mtu) {
     return mtu < UnderlayInterface.DEFAULT_MTU
-            && ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+            && ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
                 instanceof ComposeParseResult.Parsed(var file, _)
         ? stack.withCompose(ComposeYaml.withMtu(file, mtu))
         : stack;
@@ -365,7 +365,7 @@ public final class StackOperations {
         List<SwarmStackService> running,
         RenderedStack stack,
         List<RegistryCredential> credentials) {
-      return ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)
+      return ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
               instanceof ComposeParseResult.Parsed(var file, var notices)
           ? stack.withCompose(
               ComposeYaml.withImages(file, images(running, file.services(), credentials)))

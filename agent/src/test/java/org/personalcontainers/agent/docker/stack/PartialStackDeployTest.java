@@ -129,12 +129,12 @@ class PartialStackDeployTest extends StackDaemonFixture {
     assertEquals(List.of(), commands);
   }
 
-  /** Only Docker can determine which of its services are up to date or obsolete. */
   @Test
-  void deploysUnparsableFileWithPrune() {
-    deploy(COMPOSE.replace("image:", "picture: x\n    image:"), seed, web, old);
+  void rejectsUnparsableFile() {
+    assertInstanceOf(
+        DaemonResult.Rejected.class,
+        deploy(COMPOSE.replace("image:", "picture: x\n    image:"), seed, web, old));
     assertEquals(List.of(), removed());
-    assertTrue(commands.getFirst().contains("--prune"), commands::toString);
-    assertTrue(commands.getFirst().contains("seed:1"), commands::toString);
+    assertEquals(List.of(), commands);
   }
 }

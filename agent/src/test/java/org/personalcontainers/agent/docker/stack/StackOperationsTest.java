@@ -24,6 +24,8 @@ import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.DockerComposeFile;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.StackName;
@@ -119,7 +121,8 @@ class StackOperationsTest {
   void deploysChangedService() {
     stubRunningService("6".repeat(64), "completed");
     assertEquals(new DaemonResult.Done(), operations.deploy(BLOG, stack(), List.of(), Set.of()));
-    assertEquals(List.of(COMPOSE), deployed);
+    assertEquals(
+        List.of(DockerComposeFile.print(ComposeYaml.parse(stack()).orElseThrow())), deployed);
   }
 
   @Test
@@ -288,15 +291,5 @@ class StackOperationsTest {
     daemon.stub("DELETE /services/s1", 500, "{\"message\":\"no leader\"}");
     assertInstanceOf(DaemonResult.Indeterminate.class, operations.remove(BLOG));
     assertEquals(1, requests("DELETE").size());
-  }
-
-  /** Docker validates a file that the agent cannot parse, even if no service is running yet. */
-  @Test
-  void passesUnparsableFileToDocker() {
-    daemon.stub("GET /services" + FILTER, 200, "[]");
-    daemon.stub("GET /configs" + FILTER, 200, "[]").stub("GET /secrets" + FILTER, 200, "[]");
-    String unparsable = COMPOSE.replace("image:", "picture: x\n    image:");
-    operations.deploy(BLOG, new RenderedStack(unparsable, configs, secrets), List.of(), Set.of());
-    assertEquals(1, deployed.size(), deployed::toString);
   }
 }

@@ -23,11 +23,22 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 final class ComposeDiagnostics {
   private final ParseContext problems;
   private final ParseContext notices;
+  private final boolean isNew;
   private final Set<SourcePosition> secrets = new TreeSet<>();
   private final Set<KeyPath> ignoredPaths = new HashSet<>();
   private final Set<KeyPath> invalidPaths = new HashSet<>();
 
   ComposeDiagnostics(ParseContext problems, ParseContext notices) {
+    this(problems, notices, true);
+  }
+
+  /**
+   * Creates a collector.
+   *
+   * @param isNew false if the cluster has accepted the file before
+   */
+  ComposeDiagnostics(ParseContext problems, ParseContext notices, boolean isNew) {
+    this.isNew = isNew;
     this.problems = problems;
     this.notices = notices;
   }
@@ -58,6 +69,16 @@ final class ComposeDiagnostics {
 
   void reject(KeyPath path, SourcePosition position, String message, String remedy) {
     problems.add(path, position, message, remedy);
+  }
+
+  /**
+   * Reports what earlier versions accepted. Their stored files and backups must stay readable, so
+   * the caller must also be safe without the error.
+   */
+  void rejectIfNew(ComposeNode node, String message, String remedy) {
+    if (isNew) {
+      reject(node, message, remedy);
+    }
   }
 
   void warn(KeyPath path, SourcePosition position, String message, String remedy) {

@@ -3,6 +3,7 @@ package org.personalcontainers.core.compose.yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -81,6 +82,26 @@ record ComposeNode(KeyPath path, YamlNode tree) {
       items.add(new ComposeNode(path.item(i), sequence.items().get(i)));
     }
     return items;
+  }
+
+  /** Returns all keys and scalars at any depth. */
+  Stream<String> texts() {
+    return scalars().flatMap(node -> node.text().stream());
+  }
+
+  /** Returns all keys and scalars at any depth, each as a scalar with its path. */
+  Stream<ComposeNode> scalars() {
+    return switch (tree) {
+      case YamlNode.Scalar _ -> Stream.of(this);
+      case YamlNode.Sequence _ -> items().stream().flatMap(ComposeNode::scalars);
+      case YamlNode.Mapping mapping ->
+          mapping.entries().stream()
+              .flatMap(entry ->
+                  Stream.concat(
+                      Stream.of(name(entry)),
+                      new ComposeNode(path.key(entry.key()), entry.value()).scalars()));
+      case YamlNode.Invalid _ -> Stream.empty();
+    };
   }
 
   List<Entry> entries() {

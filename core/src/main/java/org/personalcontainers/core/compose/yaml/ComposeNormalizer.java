@@ -116,11 +116,16 @@ final class ComposeNormalizer {
             .ifPresentOrElse(
                 value -> normalized.put(entry.key(), with(entry, value)),
                 () -> markInvalid(path.key(entry.key()), schema, entry));
-      } else if (!entry.key().startsWith("x-")) {
+      } else if (!entry.key().startsWith("x-") && !isUnfinishedMerge(mapping, entry)) {
         handleUnsupportedKey(path, fixedKeys, mapping, entry);
       }
     }
     return new Mapping(mapping.position(), normalized, mapping.extent());
+  }
+
+  /** The reader has stopped at this key, and has reported why. */
+  private static boolean isUnfinishedMerge(Mapping mapping, Entry entry) {
+    return mapping.extent() == Extent.TRUNCATED && entry.key().equals("<<");
   }
 
   /** A mapping key without a value counts as an empty mapping, not as an error. */

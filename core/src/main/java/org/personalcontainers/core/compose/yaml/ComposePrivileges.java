@@ -11,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.IngressNetworks;
@@ -23,7 +22,6 @@ import org.personalcontainers.core.compose.ServicePort.Range;
 import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IngressSpec;
@@ -55,7 +53,19 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   private static final Set<String> SAFE_LOG_DRIVERS =
       Set.of("json-file", "local", "journald", "none");
 
-  private static final Set<String> SAFE_MOUNT_TYPES = Set.of("volume", "bind", "tmpfs");
+  /**
+   * A template that only inserts a field or a text. Docker expands templates inside the daemon,
+   * which a loop could block or crash. The text has no character at which a list item is split.
+   */
+  private static final Pattern SIMPLE_TEMPLATE =
+      Pattern.compile(
+          "\\{\\{-? *(\\.[\\w.]+|(index +\\.[\\w.]+ +)?(\"[^\"\\\\=:]*\"|`[^`=:]*`)) *-?}}");
+
+  private static final int MAX_TEMPLATES = 50;
+
+  /** The labels of all stacks must fit into one response of the socket proxy. */
+  private static final int MAX_TRAEFIK_CHARACTERS = 32_000;
+
   private static final List<Range> INGRESS_PORTS = List.of(new Range(80, 80), new Range(443, 443));
 
   /** The networks through which one stack lets others connect. */
@@ -66,16 +76,25 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
 
   /** Returns one line for each privileged setting. An unreadable file counts as privileged. */
   public List<String> find(RenderedStack rendered) {
-    if (!(ComposeYaml.parse("stack", rendered.compose(), VariableValues.NONE)
-        instanceof ComposeParseResult.Parsed(ComposeFile file, var _))) {
+    ComposeFile file = ComposeYaml.parse(rendered).orElse(null);
+    if (file == null) {
       return List.of("this manager cannot parse the stored compose file");
     }
     ComposeNode root = ComposeNode.root(file);
+    if (file.services().values().stream()
+            .flatMap(service -> service.metadata().deployLabels().entrySet().stream())
+            .filter(label -> label.getKey().startsWith("traefik."))
+            .mapToLong(label -> label.getKey().length() + label.getValue().length())
+            .sum()
+        > MAX_TRAEFIK_CHARACTERS) {
+      return List.of("the Traefik labels have more than " + MAX_TRAEFIK_CHARACTERS + " characters");
+    }
     List<String> found = new ArrayList<>();
     for (ComposeService service : file.services().values()) {
       ComposeNode node = root.descendant("services", service.name().value()).orElseThrow();
       Stream.of(
               options(node),
+              templates(root, node, service),
               service.metadata().deployLabels().entrySet().stream()
                   .flatMap(
                       label -> TraefikLabels.privilege(label.getKey(), label.getValue()).stream()),
@@ -119,7 +138,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
             .share()
             .ifPresent(share -> {
               found.add(SharedResource.Kind.SHARE.named(share));
-              if (!mount.isReadOnly(services.file())) {
+              if (!mount.isReadOnly()) {
                 found.add(SharedResource.Kind.WRITABLE_SHARE.named(share));
               }
             });
@@ -165,6 +184,30 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
         .filter(_ -> !name.matches("[A-Za-z0-9-]+|" + stack + "_[\\w-]+"));
   }
 
+  private static Stream<String> templates(
+      ComposeNode root, ComposeNode node, ComposeService service) {
+    Stream<ComposeNode> volumes =
+        ComposeRenderer.volumes(service).stream()
+            .sorted()
+            .flatMap(key -> root.descendant("volumes", key.value()).stream());
+    return Stream.concat(
+            Stream.of("environment", "hostname", "volumes", "logging")
+                .flatMap(key -> node.child(key).stream()),
+            volumes)
+        .filter(setting -> !hasSimpleTemplates(setting))
+        .map(setting ->
+            "%s: a template can only insert a value, as {{.Task.Slot}} does, and at most %d times"
+                .formatted(setting.path().last(), MAX_TEMPLATES));
+  }
+
+  private static boolean hasSimpleTemplates(ComposeNode setting) {
+    return setting.texts().flatMap(text -> SIMPLE_TEMPLATE.matcher(text).results()).count()
+            <= MAX_TEMPLATES
+        && setting
+            .texts()
+            .noneMatch(text -> SIMPLE_TEMPLATE.matcher(text).replaceAll("x").contains("{{"));
+  }
+
   private static Stream<String> options(ComposeNode service) {
     List<String> found = new ArrayList<>();
     service
@@ -190,10 +233,9 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
     text(service, "logging", "driver")
         .filter(driver -> !SAFE_LOG_DRIVERS.contains(driver))
         .ifPresent(driver -> found.add("logging: driver " + driver + " runs on the host"));
-    service.itemsAt("volumes").stream()
-        .flatMap(mount -> text(mount, "type").stream())
-        .filter(type -> !SAFE_MOUNT_TYPES.contains(type))
-        .forEach(type -> found.add("volumes: type " + type + " is not volume, bind or tmpfs"));
+    if (service.child("credential_spec").isPresent()) {
+      found.add("credential_spec: can name a file of the host, or a config of another stack");
+    }
     service.child("networks").map(ComposeNode::entries).orElse(List.of()).stream()
         .filter(entry -> service.descendant("networks", entry.key(), "driver_opts").isPresent())
         .forEach(entry -> found.add("networks: " + entry.key() + " has driver_opts"));
@@ -203,12 +245,15 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   private Stream<String> mount(ComposeNode root, ServiceMount mount) {
     Optional<String> problem =
         switch (mount) {
-          case ServiceMount.HostBind(String source, var _) ->
+          case ServiceMount.HostBind(String source, var _, _) ->
               mount.share().map(share -> shareBind(share, source)).orElseGet(() -> bind(source));
-          case ServiceMount.LocalBind(var source, var _) -> bind(source.toString());
-          case ServiceMount.Volume(var key, var _) ->
+          case ServiceMount.LocalBind(var source, var _, _) -> bind(source.toString());
+          case ServiceMount.Volume(var key, var _, _) ->
               key.flatMap(name -> root.descendant("volumes", name.value())).flatMap(this::volume);
-          case ServiceMount.Ephemeral _ -> Optional.empty();
+          case ServiceMount.Ephemeral(var type, _, _, _) ->
+              Optional.of(
+                      "type " + ServiceMountParser.keyword(type) + " is not volume, bind or tmpfs")
+                  .filter(_ -> type != ServiceMount.Ephemeral.Type.TMPFS);
         };
     return problem.map(text -> "volumes: " + text).stream();
   }
@@ -283,6 +328,10 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                 .containsAll(ComposeLabels.of(network.child("driver_opts")).keySet());
     if (!plain) {
       return Optional.of(key + " has a driver other than overlay, or driver_opts");
+    }
+    // The ingress connects to a task's address, which in a chosen subnet can be one in the LAN.
+    if (network.child("ipam").isPresent()) {
+      return Optional.of(key + " has ipam; remove it, and swarm chooses a subnet");
     }
     return hasForeignName(network)
         ? Optional.of(key + " has a name that does not start with " + stack + "_")

@@ -4,7 +4,10 @@ import static org.personalcontainers.core.spec.InvalidValueException.quoted;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,6 +25,7 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
@@ -50,6 +54,8 @@ public final class ComposeProject {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\$|(\\$\\{?)([A-Za-z_]\\w{0,199})");
 
   private final SourceReader reader;
+  private final Map<LocalFilePath, ComposeSource> sources = new HashMap<>();
+  private final ExpansionBudget copies = new ExpansionBudget();
   private final SortedMap<VariableName, VariableValue> includedValues = new TreeMap<>();
 
   /** Reads the files of a project. Paths start at its directory. */
@@ -156,8 +162,27 @@ public final class ComposeProject {
     return result;
   }
 
-  private static PathRebaser rebaser(ComposeSource file, String directory, VariableValues values) {
-    return new PathRebaser(directory, node -> file.interpolate(node, values));
+  private PathRebaser rebaser(ComposeSource file, String directory, VariableValues values) {
+    return new PathRebaser(
+        directory,
+        scalar -> {
+          ComposeNode node = new ComposeNode(KeyPath.ROOT, scalar);
+          String path =
+              scalar.text().startsWith("$")
+                  ? file.interpolate(node, values).replace("$", "$$")
+                  : scalar.text();
+          requireRoom(copies.tryAddValue(directory.length() + path.length()), file, node);
+          return path;
+        });
+  }
+
+  private static void requireRoom(boolean hasRoom, ComposeSource file, ComposeNode node) {
+    if (!hasRoom) {
+      throw file.reject(
+          node,
+          "include and extends copy more than " + ExpansionBudget.LIMIT,
+          "split the project into several stacks");
+    }
   }
 
   /** Returns a service with everything that it extends. */
@@ -190,6 +215,7 @@ public final class ComposeProject {
                     reference,
                     source.path() + " has no service " + quoted(name),
                     "name one of its services"));
+    requireRoom(copies.tryAdd(parent.tree()), file, reference);
     Mapping inherited =
         service(
             source,
@@ -227,7 +253,13 @@ public final class ComposeProject {
   private ComposeSource read(
       ComposeSource from, ComposeNode node, String directory, VariableValues values) {
     LocalFilePath path = path(from, node, directory, values);
-    return ComposeSource.parse(path, text(from, node, path)).requireValid();
+    ComposeSource source = sources.get(path);
+    if (source == null) {
+      source = ComposeSource.parse(path, text(from, node, path)).requireValid();
+      requireRoom(copies.tryAdd(source.tree()), from, node);
+      sources.put(path, source);
+    }
+    return source;
   }
 
   private Mapping include(
@@ -236,6 +268,7 @@ public final class ComposeProject {
         node.child("path").orElse(node).items().stream()
             .map(path -> read(from, path, base, values))
             .toList();
+    files.forEach(file -> requireRoom(copies.tryAdd(file.tree()), from, node));
     if (files.isEmpty()) {
       throw from.reject(node, "path is missing", "add path: FILE");
     }
@@ -250,11 +283,13 @@ public final class ComposeProject {
     VariableValues own = VariableValues.NONE;
     for (ComposeNode envFile : node.itemsAt("env_file")) {
       LocalFilePath path = path(from, envFile, base, values);
-      own = VariableValues.merge(variables(path, text(from, envFile, path), values), own);
+      own =
+          VariableValues.merge(
+              counted(variables(path, text(from, envFile, path), values), from, envFile), own);
     }
     if (node.child("env_file").isEmpty()) {
       LocalFilePath path = LocalFilePath.of(directory + "/.env");
-      own = variables(path, reader.text(path).orElse(""), values);
+      own = counted(variables(path, reader.text(path).orElse(""), values), from, node);
     }
     Mapping included = load(files, directory, VariableValues.merge(values, own), depth + 1);
     SortedMap<VariableName, VariableValue> defaults = new TreeMap<>(own.byName());
@@ -293,6 +328,14 @@ public final class ComposeProject {
     return result;
   }
 
+  private VariableValues counted(VariableValues values, ComposeSource from, ComposeNode node) {
+    values
+        .byName()
+        .values()
+        .forEach(value -> requireRoom(copies.tryAddValue(value.reveal().length()), from, node));
+    return values;
+  }
+
   private static VariableValues variables(
       LocalFilePath path, String text, VariableValues overrides) {
     return switch (EnvFileParser.parse(
@@ -324,21 +367,22 @@ public final class ComposeProject {
       Mapping document, Mapping included, ComposeSource file, ComposeNode include) {
     Mapping result = withoutNulls(document);
     for (String section : SECTIONS) {
+      Mapping before =
+          YamlTreeEdits.child(result, section).orElse(YamlTreeEdits.empty(result.position()));
+      Map<String, YamlNode.Entry> all = new LinkedHashMap<>(before.byKey());
       for (YamlNode.Entry entry :
           YamlTreeEdits.child(included, section).map(Mapping::entries).orElse(List.of())) {
-        if (result
-            .at(section, entry.key())
-            .filter(old -> !print(old).equals(print(entry.value())))
-            .isPresent()) {
+        YamlNode.Entry old = all.put(entry.key(), entry);
+        if (old != null && !print(old.value()).equals(print(entry.value()))) {
           throw file.reject(
               include,
               "the included file defines %s.%s too, with other settings"
                   .formatted(section, entry.key()),
               "rename one of them, or put the changes in an override file");
         }
-        result =
-            YamlTreeEdits.update(
-                result, section, all -> YamlTreeEdits.with(all, entry.key(), entry.value()));
+      }
+      if (!all.isEmpty()) {
+        result = YamlTreeEdits.with(result, section, YamlTreeEdits.with(before, all));
       }
     }
     return result;

@@ -33,7 +33,7 @@ final class ComposeReferenceCheck {
   }
 
   ServiceMount check(ComposeNode node, ServiceMount mount) {
-    if (mount instanceof ServiceMount.Volume(var volume, _)) {
+    if (mount instanceof ServiceMount.Volume(var volume, _, _)) {
       volume.ifPresent(name -> check(node, Section.VOLUMES, name));
     }
     return mount;

@@ -29,8 +29,10 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ConfigOrSecretExtractor.UploadedFiles;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
@@ -44,6 +46,7 @@ final class ComposeRenderer {
   private final ConfigOrSecretExtractor configs;
   private final ConfigOrSecretExtractor secrets;
   private final EnvFileInliner envFiles;
+  private final ExpansionBudget printed = new ExpansionBudget();
   private final SortedMap<ServiceName, ContentHash> serviceHashes = new TreeMap<>();
 
   ComposeRenderer(
@@ -66,6 +69,18 @@ final class ComposeRenderer {
             extracted, "services", services -> renderEachService(extracted, services, file));
     if (!files.missing().isEmpty()) {
       return new RenderResult.MissingFiles(files.missing());
+    }
+    if (!printed.hasRoom()) {
+      return new RenderResult.Invalid(
+          List.of(
+              new FileProblem(
+                  stack.value(),
+                  1,
+                  1,
+                  KeyPath.ROOT,
+                  "the services with their env files, networks and volumes expand to more than "
+                      + ExpansionBudget.LIMIT,
+                  "split the file into several stacks")));
     }
     return envFiles.problems().isEmpty()
         ? new RenderResult.Ready(
@@ -104,15 +119,16 @@ final class ComposeRenderer {
   private Mapping renderEachService(Mapping document, Mapping services, ComposeFile file) {
     Map<String, Entry> entries = new LinkedHashMap<>(services.byKey());
     Set<ServiceName> dependent = ServiceDependencies.of(file).keySet();
+    Mapping unsized = withoutSizes(document);
     for (ComposeService service : file.services().values()) {
       Entry entry = entries.get(service.name().value());
-      if (entry != null) {
+      if (entry != null && printed.hasRoom()) {
         var value =
             renderService(
                 entry.value(),
                 service,
                 dependent.contains(service.name()),
-                describeResources(document, service));
+                describeResources(unsized, service));
         entries.put(entry.key(), new Entry(entry.key(), entry.position(), value));
       }
     }
@@ -128,6 +144,7 @@ final class ComposeRenderer {
         ServiceDefaults.apply(envFiles.inline(mapping, service), service, isDependent);
     String all =
         ComposePrinter.print(YamlTreeEdits.without(rendered, ServiceDependencies.KEY)) + resources;
+    printed.tryAddValue(all.length());
     ContentHash content = ContentHash.of(all);
     serviceHashes.put(service.name(), content);
     return YamlTreeEdits.update(
@@ -148,7 +165,7 @@ final class ComposeRenderer {
    */
   private static String describeResources(Mapping document, ComposeService service) {
     return printSection(document, "networks", StackNetworks.used(service))
-        + printSection(withoutSizes(document), "volumes", volumes(service))
+        + printSection(document, "volumes", volumes(service))
         + describeGrants(document, "configs", configs(document, service))
         + describeGrants(document, "secrets", service.references().secrets());
   }
@@ -169,17 +186,18 @@ final class ComposeRenderer {
     return YamlTreeEdits.update(
         document,
         "volumes",
-        all -> {
-          Mapping result = all;
-          for (String key : all.byKey().keySet()) {
-            result = YamlTreeEdits.withoutSetting(result, key, VolumeMount.SIZE_KEY);
-            result = YamlTreeEdits.withoutSetting(result, key, VolumeMount.INITIAL_SIZE_KEY);
-          }
-          return result;
-        });
+        all ->
+            YamlTreeEdits.mapValues(
+                all,
+                volume ->
+                    volume instanceof Mapping keys
+                        ? YamlTreeEdits.without(
+                            YamlTreeEdits.without(keys, VolumeMount.SIZE_KEY),
+                            VolumeMount.INITIAL_SIZE_KEY)
+                        : volume));
   }
 
-  private static Set<ResourceName> volumes(ComposeService service) {
+  static Set<ResourceName> volumes(ComposeService service) {
     return service.resources().mounts().stream()
         .filter(ServiceMount.Volume.class::isInstance)
         .map(ServiceMount.Volume.class::cast)
@@ -215,6 +233,7 @@ final class ComposeRenderer {
     private final UploadedFiles files;
     private final VariableValues overrides;
     private final List<FileProblem> problems = new ArrayList<>();
+    private final ExpansionBudget inlined = new ExpansionBudget();
 
     /**
      * Creates an inliner for one stack.
@@ -244,8 +263,28 @@ final class ComposeRenderer {
     }
 
     private VariableValues values(LocalFilePath path) {
+      VariableValues values = parse(path);
+      if (values.byName().entrySet().stream()
+          .allMatch(it ->
+              inlined.tryAddValue(
+                  it.getKey().value().length() + it.getValue().reveal().length()))) {
+        return values;
+      }
+      problems.add(
+          new FileProblem(
+              path.value(),
+              1,
+              1,
+              KeyPath.ROOT,
+              "the env files of all services expand to more than " + ExpansionBudget.LIMIT,
+              "give each service only the variables that it needs"));
+      return VariableValues.NONE;
+    }
+
+    private VariableValues parse(LocalFilePath path) {
       return files
           .find(path)
+          .filter(_ -> inlined.hasRoom() && problems.size() < ParseContext.MAX_PROBLEMS)
           .map(content -> EnvFileParser.parse(path.value(), content, overrides))
           .map(result ->
               switch (result) {

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BackupLabels;
-import org.personalcontainers.core.compose.BindSourcePath;
+import org.personalcontainers.core.compose.Capability;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
@@ -27,12 +27,15 @@ import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 
 /** Parses one service of a normalized compose file. */
 final class ComposeServiceParser {
   private static final int MAX_IMAGE_LENGTH = 400;
+
+  /** Docker makes an object for each port of a range. */
+  private static final int MAX_PORTS = 20_000;
+
   private static final Pattern IMAGE =
       Pattern.compile(
           "(?:[A-Za-z0-9][A-Za-z0-9.-]*(?::[0-9]{1,5})?/)?"
@@ -52,6 +55,7 @@ final class ComposeServiceParser {
   private final ServiceMountParser mounts;
   private final ComposeReferenceCheck references;
   private final PortConflictCheck portConflicts;
+  private int portCount;
 
   ComposeServiceParser(ComposeDiagnostics diagnostics, ComposeNode root) {
     this.diagnostics = diagnostics;
@@ -73,6 +77,12 @@ final class ComposeServiceParser {
     node.child("labels").ifPresent(this::checkBackupLabels);
     node.descendant("deploy", "labels").ifPresent(this::checkBackupLabels);
     restart.check(node);
+    Stream.of("cap_add", "cap_drop")
+        .flatMap(key -> node.itemsAt(key).stream())
+        .filter(item -> item.text().flatMap(Capability::parse).isEmpty())
+        .forEach(item ->
+            diagnostics.rejectIfNew(
+                item, "invalid capability", "use one name for each item, such as NET_ADMIN"));
     ComposeService.Resources resources =
         new ComposeService.Resources(
             parseAll(node.child("ports"), item -> port(node, item)),
@@ -109,7 +119,16 @@ final class ComposeServiceParser {
   }
 
   private Optional<ServicePort> port(ComposeNode service, ComposeNode node) {
-    return ports.parse(node).map(port -> portConflicts.check(service, node, port));
+    Optional<ServicePort> port = ports.parse(node);
+    int before = portCount;
+    port.ifPresent(it -> portCount += it.published().orElse(it.target()).count());
+    if (before <= MAX_PORTS && portCount > MAX_PORTS) {
+      diagnostics.rejectIfNew(
+          node,
+          "the stack publishes more than " + MAX_PORTS + " ports",
+          "use smaller ranges, or network_mode: host");
+    }
+    return port.map(it -> portConflicts.check(service, node, it));
   }
 
   private Optional<ServiceMount> mount(ComposeNode service, ComposeNode node) {
@@ -286,99 +305,6 @@ final class ComposeServiceParser {
                 .formatted(image.tag(), policy.label()),
             "use a tag such as 1.2.3, or the policy digest");
       }
-    }
-  }
-
-  /** Parses a service mount in short or long syntax. */
-  private record ServiceMountParser(ComposeDiagnostics diagnostics) {
-    private static final Set<String> TYPES =
-        Set.of("volume", "bind", "tmpfs", "npipe", "cluster", "image");
-
-    Optional<ServiceMount> parse(ComposeNode node) {
-      return node.tree() instanceof YamlNode.Scalar scalar
-          ? diagnostics.parse(node.path(), scalar, ServiceMountParser::parseShort)
-          : parseLong(node);
-    }
-
-    private static ServiceMount parseShort(String text) {
-      List<String> parts = List.of(text.split(":", -1));
-      if (parts.size() > 3 || parts.contains("")) {
-        throw new InvalidValueException(
-            "invalid mount " + quoted(text),
-            "use a mount such as ./conf:/etc/conf:ro or data:/data");
-      }
-      if (parts.size() == 1) {
-        return new ServiceMount.Volume(Optional.empty(), target(text));
-      }
-      String source = parts.getFirst();
-      return isPath(source)
-          ? bind(source, target(parts.get(1)))
-          : new ServiceMount.Volume(Optional.of(new ResourceName(source)), target(parts.get(1)));
-    }
-
-    private static boolean isPath(String source) {
-      return source.startsWith(".") || source.startsWith("/") || source.startsWith("~");
-    }
-
-    private static ServiceMount bind(String source, String target) {
-      return source.startsWith("/")
-          ? new ServiceMount.HostBind(source, target)
-          : new ServiceMount.LocalBind(BindSourcePath.of(source), target);
-    }
-
-    private static String target(String path) {
-      if (!path.startsWith("/")) {
-        throw new InvalidValueException(
-            "container path " + quoted(path) + " is not absolute",
-            "use a path that starts with /, such as /data");
-      }
-      return path;
-    }
-
-    private Optional<ServiceMount> parseLong(ComposeNode node) {
-      Optional<ComposeNode> type = node.child("type");
-      Optional<String> target = required(node, "target", "/data");
-      if (type.isEmpty() || !TYPES.contains(type.get().text().orElse(""))) {
-        ComposeNode location = type.orElse(node);
-        diagnostics.reject(
-            location,
-            type.isEmpty() ? "type is missing" : "unknown mount type",
-            "set type to volume, bind or tmpfs");
-        return Optional.empty();
-      }
-      return target.flatMap(path -> parseLong(node, type.get().text().orElse(""), path));
-    }
-
-    private Optional<ServiceMount> parseLong(ComposeNode node, String type, String target) {
-      return switch (type) {
-        case "bind" ->
-            required(node, "source", "/srv/data")
-                .flatMap(source -> parseKey(node, "source", text -> longBind(text, target)));
-        case "volume" -> Optional.of(new ServiceMount.Volume(volume(node), target));
-        default -> Optional.of(new ServiceMount.Ephemeral(target));
-      };
-    }
-
-    /** In the long syntax, a bare name is a relative path. */
-    private static ServiceMount longBind(String source, String target) {
-      return bind(isPath(source) ? source : "./" + source, target);
-    }
-
-    private Optional<ResourceName> volume(ComposeNode node) {
-      return parseKey(node, "source", ResourceName::new);
-    }
-
-    private Optional<String> required(ComposeNode node, String key, String example) {
-      if (node.child(key).isEmpty()) {
-        diagnostics.reject(node, key + " is missing", "add " + key + ": " + example);
-      }
-      return key.equals("target")
-          ? parseKey(node, key, ServiceMountParser::target)
-          : node.textAt(key);
-    }
-
-    private <T> Optional<T> parseKey(ComposeNode node, String key, Function<String, T> parser) {
-      return node.child(key).flatMap(child -> diagnostics.parse(child, parser));
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.compose.yaml;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,16 +52,13 @@ record ComposeSource(
 
   private static YamlNode.Mapping without(
       YamlNode.Mapping mapping, KeyPath at, Set<KeyPath> paths) {
-    YamlNode.Mapping result = mapping;
-    for (YamlNode.Entry entry : mapping.entries()) {
-      KeyPath path = at.key(entry.key());
-      if (paths.contains(path)) {
-        result = YamlTreeEdits.without(result, entry.key());
-      } else if (entry.value() instanceof YamlNode.Mapping child) {
-        result = YamlTreeEdits.with(result, entry.key(), without(child, path, paths));
-      }
-    }
-    return result;
+    Map<String, YamlNode.Entry> kept = new LinkedHashMap<>(mapping.byKey());
+    kept.keySet().removeIf(key -> paths.contains(at.key(key)));
+    kept.replaceAll((key, entry) ->
+        entry.value() instanceof YamlNode.Mapping child
+            ? new YamlNode.Entry(key, entry.position(), without(child, at.key(key), paths))
+            : entry);
+    return YamlTreeEdits.with(mapping, kept);
   }
 
   /** Returns the text of a scalar with its variables replaced. */

@@ -49,11 +49,25 @@ public final class ComposeYaml {
    * @param file the file name for error messages
    */
   public static ComposeParseResult parse(String file, String text, VariableValues values) {
+    return parse(file, text, values, true);
+  }
+
+  /** Parses the text of a stored revision. It ignores what only a later version rejects. */
+  public static ComposeParseResult parseStored(String file, String text, VariableValues values) {
+    return parse(file, text, values, false);
+  }
+
+  private static ComposeParseResult parse(
+      String file, String text, VariableValues values, boolean isNew) {
     ParseContext problems = new ParseContext(ComposeErrorHints.COMPOSE, file, text);
     return switch (SanitizedSource.of(text, problems)) {
       case SanitizedSource.Invalid() -> new ComposeParseResult.Invalid(problems.problems());
       case SanitizedSource.Lines(var lines) ->
-          parse(lines, problems, new ParseContext(ComposeErrorHints.COMPOSE, file, text), values);
+          parse(
+              lines,
+              new ComposeDiagnostics(
+                  problems, new ParseContext(ComposeErrorHints.COMPOSE, file, text), isNew),
+              values);
     };
   }
 
@@ -67,13 +81,13 @@ public final class ComposeYaml {
   }
 
   private static ComposeParseResult parse(
-      List<String> lines, ParseContext problems, ParseContext notices, VariableValues values) {
-    ComposeDiagnostics diagnostics = new ComposeDiagnostics(problems, notices);
+      List<String> lines, ComposeDiagnostics diagnostics, VariableValues values) {
+    ParseContext problems = diagnostics.problems();
     Mapping tree = new YamlTreeReader(lines, problems).read();
     StackSettingsParser settings = settings(lines, tree, values, diagnostics);
     VariableValues all = settings.applyTo(values);
     Interpolator interpolator = new Interpolator(all::find, new DollarSignLocator(lines), problems);
-    interpolator.allowUnset(settings.settings(), notices);
+    interpolator.allowUnset(settings.settings(), diagnostics.notices());
     ComposeNormalizer normalizer = new ComposeNormalizer(interpolator, diagnostics);
     Mapping enabled =
         new ProfileFilter(normalizer, diagnostics, all)
@@ -84,6 +98,9 @@ public final class ComposeYaml {
             ComposeSchema.DOCUMENT,
             ServiceBuilds.apply(enabled, normalizer, diagnostics, all));
     Mapping document = normalized.orElse(enabled) instanceof Mapping mapping ? mapping : enabled;
+    if (!ComposeLimits.check(document, diagnostics)) {
+      return new ComposeParseResult.Invalid(problems.problems());
+    }
     Mapping routed =
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
             .translate(ImportedImages.apply(OnlyIfFilter.apply(document), all), all);
@@ -100,6 +117,7 @@ public final class ComposeYaml {
             .child(StackIsolation.KEY)
             .filter(it -> it.hasText("true"))
             .isPresent();
+    ControlCharacterCheck.check(new ComposeNode(KeyPath.ROOT, translated), diagnostics);
     ComposeFile file =
         new ComposeDocumentParser(interpolator, diagnostics)
             .parse(isolated ? StackIsolation.apply(translated) : translated, all);
@@ -113,7 +131,7 @@ public final class ComposeYaml {
 
   /** Returns empty if an older version rendered a file that no longer parses. */
   public static Optional<ComposeFile> parse(RenderedStack stack) {
-    return parse("stack", stack.compose(), VariableValues.NONE)
+    return parseStored("stack", stack.compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, _)
         ? Optional.of(file)
         : Optional.empty();
@@ -327,7 +345,7 @@ public final class ComposeYaml {
         .render(DatabaseDefaults.apply(file));
   }
 
-  /** Drops NET_RAW, with which a container can spoof ARP and read its neighbors' traffic. */
+  /** Drops NET_RAW in the file itself, because older agents do not drop it by default. */
   public static ComposeFile withoutRawSockets(ComposeFile file) {
     return file.with(
         YamlTreeEdits.mapServices(

@@ -46,7 +46,7 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
   /** Checks one mount of a service. */
   void checkSource(ComposeNode service, ComposeNode node, ServiceMount mount) {
     // Swarm never restarts a container: the replacement gets a new anonymous volume.
-    if (mount instanceof ServiceMount.Volume(var volume, _) && volume.isEmpty()) {
+    if (mount instanceof ServiceMount.Volume(var volume, _, _) && volume.isEmpty()) {
       diagnostics.warn(
           node,
           "this volume is anonymous and is deleted with its container",

@@ -7,6 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BindSourcePath;
+import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 
@@ -27,6 +29,7 @@ public final class DirectoryMounts {
    */
   public static Optional<String> expand(String text, Function<BindSourcePath, List<String>> files) {
     Mapping document = (Mapping) ComposeYaml.tree(text);
+    ExpansionBudget added = new ExpansionBudget();
     Mapping expanded =
         YamlTreeEdits.mapServices(
             document,
@@ -38,9 +41,19 @@ public final class DirectoryMounts {
                         "volumes",
                         node.itemsAt("volumes").stream()
                             .flatMap(mount -> expand(mount, files))
+                            .map(mount -> counted(mount, added))
                             .toList()));
     return Optional.of(ComposePrinter.printSource(expanded))
         .filter(it -> !it.equals(ComposePrinter.printSource(document)));
+  }
+
+  private static YamlNode counted(YamlNode mount, ExpansionBudget added) {
+    if (!added.tryAdd(mount)) {
+      throw new InvalidValueException(
+          "the mounted directories expand to more than " + ExpansionBudget.LIMIT,
+          "mount fewer files, or put them into an image");
+    }
+    return mount;
   }
 
   private static Stream<YamlNode> expand(

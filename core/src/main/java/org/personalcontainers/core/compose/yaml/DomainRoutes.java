@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
@@ -104,7 +105,8 @@ final class DomainRoutes {
               .formatted(hosts.getFirst(), target.service()),
           "remove network_mode, or pass --domain none");
     }
-    if (ComposeLabels.of(service.descendant("deploy", "labels")).containsKey("traefik.enable")) {
+    if (ComposeLabels.of(service.descendant("deploy", "labels"))
+        .containsKey(TraefikLabels.ENABLE)) {
       throw new InvalidValueException(
           "domain %s cannot be added to service %s, because the file routes it already"
               .formatted(hosts.getFirst(), target.service()),

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.KeyPath;
-import org.personalcontainers.core.spec.tree.YamlAnchors;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
@@ -30,7 +30,7 @@ final class ExtendsResolver {
 
   private final ComposeDiagnostics diagnostics;
   private final ComposeNode root;
-  private final YamlAnchors copies = new YamlAnchors();
+  private final ExpansionBudget copies = new ExpansionBudget();
 
   ExtendsResolver(ComposeDiagnostics diagnostics, YamlNode.Mapping document) {
     this.diagnostics = diagnostics;
@@ -78,9 +78,12 @@ final class ExtendsResolver {
           "the services extend each other in a cycle, or more than " + MAX_CHAIN + " levels deep",
           "remove one extends key");
     }
-    return copies.tryExpand(parent.get().tree())
+    return copies.tryAdd(parent.get().tree())
         ? parent
-        : reject(reference, "extends copies too many values", "split the file into two stacks");
+        : reject(
+            reference,
+            "extends copies more than " + ExpansionBudget.LIMIT,
+            "split the file into two stacks");
   }
 
   private Optional<ComposeNode> reject(ComposeNode reference, String message, String remedy) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
@@ -62,7 +63,7 @@ record HostNameKeyTranslator(
 
   static Map<String, String> labels(String router, String rule, String port) {
     Map<String, String> labels = new LinkedHashMap<>();
-    labels.put("traefik.enable", "true");
+    labels.put(TraefikLabels.ENABLE, "true");
     labels.put("traefik.http.routers." + router + ".rule", rule);
     // A container that has just started or stopped can be unreachable for a moment.
     labels.put("traefik.http.routers." + router + ".middlewares", router + "-retry");

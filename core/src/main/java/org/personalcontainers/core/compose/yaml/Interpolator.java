@@ -19,6 +19,7 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.yaml.InterpolationParser.InterpolationException;
 import org.personalcontainers.core.compose.yaml.InterpolationTemplate.Absence;
+import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SourcePosition;
@@ -38,8 +39,9 @@ final class Interpolator {
   private static final String QUOTE_HINT =
       "; for a literal dollar sign, put the value in single quotes";
 
-  /** Limits the output, because a long value can be referenced many times. */
-  private static final int MAX_CHARACTERS = 4 * 1024 * 1024;
+  private static final String TOO_LARGE = "variables expand to more than " + ExpansionBudget.LIMIT;
+  private static final String TOO_LARGE_REMEDY =
+      "use shorter values, or move them to separate files";
 
   private static final int MAX_POSITIONS = 5;
 
@@ -55,7 +57,7 @@ final class Interpolator {
   private final ParseContext context;
   private final Map<VariableName, Missing> missing = new LinkedHashMap<>();
   private final Set<SourcePosition> invalidPositions = new TreeSet<>();
-  private long characters;
+  private final ExpansionBudget inserted = new ExpansionBudget();
   private Optional<ParseContext> notices = Optional.empty();
   private Set<VariableName> required = Set.of();
 
@@ -77,8 +79,14 @@ final class Interpolator {
     notices = Optional.of(warnings);
   }
 
-  Optional<VariableValue> value(VariableName name) {
-    return values.apply(name);
+  /** Returns the value of a variable that a key names. Records an error if there are too many. */
+  Optional<VariableValue> value(KeyPath path, SourcePosition position, VariableName name) {
+    Optional<VariableValue> value = values.apply(name);
+    if (value.isPresent() && !inserted.tryAddValue(value.get().reveal().length())) {
+      context.add(path, position, TOO_LARGE, TOO_LARGE_REMEDY);
+      return Optional.of(new VariableValue.Plain(""));
+    }
+    return value;
   }
 
   /** Returns the interpolated text, or empty if an error was recorded. */
@@ -112,7 +120,7 @@ final class Interpolator {
 
   /** Returns the value of a variable, or records the variable as missing. */
   Optional<VariableValue> require(KeyPath path, SourcePosition position, VariableName name) {
-    Optional<VariableValue> value = value(name);
+    Optional<VariableValue> value = value(path, position, name);
     if (value.isEmpty()) {
       missing.putIfAbsent(name, new Missing(path, name + " is not set", List.of(position)));
     }
@@ -272,12 +280,8 @@ final class Interpolator {
     }
 
     private void append(VariableValue value) {
-      characters += value.reveal().length();
-      if (characters > MAX_CHARACTERS) {
-        throw new InterpolationException(
-            0,
-            "the file is longer than " + MAX_CHARACTERS + " characters after interpolation",
-            "use shorter values, or move them to separate files");
+      if (!inserted.tryAddValue(value.reveal().length())) {
+        throw new InterpolationException(0, TOO_LARGE, TOO_LARGE_REMEDY);
       }
       text.append(value.reveal());
       secret |= value instanceof VariableValue.Secret;

@@ -14,6 +14,7 @@ import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHashedName;
+import org.personalcontainers.core.compose.MountOptions;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
@@ -45,12 +46,9 @@ public final class LocalBindRewriter {
   public static Set<BindSourcePath> explicitlyWritable(ComposeFile file) {
     Set<BindSourcePath> sources = new TreeSet<>();
     for (ComposeService service : file.services().values()) {
-      List<ComposeNode> items = volumes(file, service);
-      for (int i = 0; i < items.size(); i++) {
-        ComposeNode item = items.get(i);
-        if (service.resources().mounts().get(i) instanceof ServiceMount.LocalBind bind
-            && (item.text().orElse("").matches(".*:.*:(.*,)?rw(,.*)?")
-                || item.child("read_only").filter(flag -> flag.hasText("false")).isPresent())) {
+      for (ServiceMount mount : service.resources().mounts()) {
+        if (mount instanceof ServiceMount.LocalBind bind
+            && bind.options().access() == MountOptions.Access.READ_WRITE) {
           sources.add(bind.source());
         }
       }
@@ -101,7 +99,7 @@ public final class LocalBindRewriter {
         switch (Objects.requireNonNull(replacements.get(bind.source()))) {
           case Replacement.Config config -> configs.add(config.key());
           case Replacement.NodePath(HostPath path) ->
-              mounts.add(new ServiceMount.HostBind(path.value(), bind.target()));
+              mounts.add(new ServiceMount.HostBind(path.value(), bind.target(), bind.options()));
         }
       } else {
         mounts.add(mount);

@@ -10,9 +10,9 @@ import org.personalcontainers.core.spec.tree.YamlNode;
 /**
  * Makes the relative paths of a file in another directory start at the project's directory.
  *
- * @param interpolator replaces the variables of a path that starts with one
+ * @param reader returns the text of a path, with its variables replaced if it starts with one
  */
-record PathRebaser(String directory, Function<ComposeNode, String> interpolator) {
+record PathRebaser(String directory, Function<YamlNode.Scalar, String> reader) {
   /** Returns the path that another one names when it is read in a directory. */
   static String resolve(String directory, String path) {
     return path.startsWith("/") || path.startsWith("~") || path.contains("://")
@@ -59,7 +59,7 @@ record PathRebaser(String directory, Function<ComposeNode, String> interpolator)
 
   private YamlNode mount(YamlNode mount) {
     if (mount instanceof YamlNode.Scalar scalar) {
-      String text = text(scalar);
+      String text = reader.apply(scalar);
       int colon = text.indexOf(':');
       return colon > 0 && text.startsWith(".")
           ? YamlTreeEdits.text(
@@ -78,14 +78,8 @@ record PathRebaser(String directory, Function<ComposeNode, String> interpolator)
 
   private YamlNode path(YamlNode node) {
     return node instanceof YamlNode.Scalar scalar && !directory.equals(".")
-        ? YamlTreeEdits.text(node.position(), resolve(directory, text(scalar)))
+        ? YamlTreeEdits.text(node.position(), resolve(directory, reader.apply(scalar)))
         : node;
-  }
-
-  private String text(YamlNode.Scalar scalar) {
-    return scalar.text().startsWith("$")
-        ? interpolator.apply(new ComposeNode(KeyPath.ROOT, scalar)).replace("$", "$$")
-        : scalar.text();
   }
 
   private static YamlNode.Mapping change(

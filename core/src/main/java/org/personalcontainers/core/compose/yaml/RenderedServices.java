@@ -34,7 +34,7 @@ public record RenderedServices(ComposeFile file) {
 
   /** Returns empty if this version cannot parse the file. */
   public static Optional<RenderedServices> parse(String compose) {
-    return ComposeYaml.parse("-", compose, VariableValues.NONE)
+    return ComposeYaml.parseStored("-", compose, VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(ComposeFile file, _)
         ? Optional.of(new RenderedServices(file))
         : Optional.empty();

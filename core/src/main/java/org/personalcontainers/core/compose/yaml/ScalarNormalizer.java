@@ -140,7 +140,7 @@ record ScalarNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostic
   }
 
   private Optional<VariableValue> lookUp(KeyPath path, VariableName name, YamlNode.Scalar scalar) {
-    Optional<VariableValue> value = interpolator.value(name);
+    Optional<VariableValue> value = interpolator.value(path, scalar.position(), name);
     if (value.isEmpty()) {
       diagnostics.warn(
           path,

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.spec.InternalIngress;
 
 /**
@@ -29,7 +30,7 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
     service.child("labels").ifPresent(this::checkContainerLabels);
     service
         .descendant("deploy", "labels")
-        .filter(labels -> "true".equalsIgnoreCase(toMap(labels).getOrDefault("traefik.enable", "")))
+        .filter(labels -> TraefikLabels.isEnabled(toMap(labels)))
         .ifPresent(labels -> check(service, labels));
   }
 

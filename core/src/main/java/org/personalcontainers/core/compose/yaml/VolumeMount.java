@@ -18,7 +18,6 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.KeyPath;
-import org.personalcontainers.core.spec.tree.YamlNode;
 
 /**
  * A mount of a named volume or of a path on the nodes, in a source file or a rendered one.
@@ -59,16 +58,8 @@ public record VolumeMount(
   }
 
   /** Returns whether the service can only read the mount. */
-  public boolean isReadOnly(ComposeFile file) {
-    if (!(file.document().at("services", service.name().value(), "volumes").orElse(null)
-        instanceof YamlNode.Sequence mounts)) {
-      return false;
-    }
-    YamlNode item = mounts.items().get(index);
-    return item instanceof YamlNode.Scalar line
-        ? line.text().matches("[^:]*:[^:]*:([^:]*,)?ro(?!.*,rw)(,[^:]*)?")
-        : item.at("read_only").orElse(null) instanceof YamlNode.Scalar flag
-            && flag.text().equals("true");
+  public boolean isReadOnly() {
+    return mount().options().isReadOnly();
   }
 
   /** Returns the mounts of all services. */
@@ -86,9 +77,9 @@ public record VolumeMount(
   public static Optional<VolumeMount> of(
       ComposeFile file, StackName stack, ComposeService service, int index) {
     return switch (service.resources().mounts().get(index)) {
-      case ServiceMount.Volume(var key, _) ->
+      case ServiceMount.Volume(var key, _, _) ->
           key.map(found -> named(file, stack, service, index, found));
-      case ServiceMount.HostBind(String source, _) ->
+      case ServiceMount.HostBind(String source, _, _) ->
           hostPath(source)
               .map(path ->
                   new VolumeMount(

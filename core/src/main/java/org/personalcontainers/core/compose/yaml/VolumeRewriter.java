@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.MountOptions;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageKind;
@@ -42,15 +43,18 @@ public final class VolumeRewriter {
     ComposeFile result = file;
     for (VolumeMount mount : VolumeMount.all(file, stack)) {
       StorageKind kind = kinds.getOrDefault(mount.volume(), mount.kind());
-      if (mount.mount() instanceof ServiceMount.Volume(var key, String target)) {
+      MountOptions options = MountOptions.of(mount.mount().options().access());
+      if (mount.mount() instanceof ServiceMount.Volume(var key, String target, _)) {
         result = withDefinition(result, key.orElseThrow(), mount, kind);
         if (kind == StorageKind.SHARED) {
           String source = directories.apply(mount.volume()).value();
-          result = withSource(result, mount, source, new ServiceMount.HostBind(source, target));
+          result =
+              withSource(result, mount, source, new ServiceMount.HostBind(source, target, options));
         }
       } else if (kind != StorageKind.SHARED) {
         ResourceName key = new ResourceName(mount.volume().substring(stack.value().length() + 1));
-        ServiceMount named = new ServiceMount.Volume(Optional.of(key), mount.mount().target());
+        ServiceMount named =
+            new ServiceMount.Volume(Optional.of(key), mount.mount().target(), options);
         result = withSource(withDefinition(result, key, mount, kind), mount, key.value(), named);
       }
     }
@@ -163,9 +167,9 @@ public final class VolumeRewriter {
       return YamlTreeEdits.withDefault(
           YamlTreeEdits.withDefault(kept, "type", type), "source", source);
     }
-    boolean readOnly = ((YamlNode.Scalar) item).text().matches(".*:.*:(.*,)?ro(,.*)?");
     return YamlTreeEdits.text(
-        item.position(), source + ":" + parsed.target() + (readOnly ? ":ro" : ""));
+        item.position(),
+        source + ":" + parsed.target() + (parsed.options().isReadOnly() ? ":ro" : ""));
   }
 
   private static YamlNode.Mapping updateService(

@@ -150,7 +150,7 @@ public final class YamlTreeReader {
     context.add(
         currentPath(),
         position,
-        "aliases expand to more than " + YamlAnchors.MAX_EXPANDED_VALUES + " values",
+        "aliases expand to more than " + ExpansionBudget.LIMIT,
         "use fewer aliases");
     truncateOpenNodes();
     return Next.STOP;

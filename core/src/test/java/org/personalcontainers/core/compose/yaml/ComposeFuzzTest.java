@@ -1,9 +1,11 @@
 package org.personalcontainers.core.compose.yaml;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.DictionaryEntries;
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.code_intelligence.jazzer.mutation.annotation.NotNull;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +31,8 @@ import org.personalcontainers.core.spec.tree.FileProblem;
 class ComposeFuzzTest {
   private static final Path CASES = Path.of("src/test/resources/compose");
   private static final byte[] EMPTY = {};
+  private static final VariableValues LARGE =
+      VariableValues.plain(Map.of("LARGE", "a".repeat(500_000)));
   private static final VariableValues VALUES =
       VariableValues.plain(
           Map.of("PLAIN", "p", "EMPTY", "", "DOMAIN", "example.org", "RETRIES", "5"));
@@ -101,6 +105,53 @@ class ComposeFuzzTest {
     }
   }
 
+  /** Each repeats a part that copies something large. See {@link #fuzzesRepeatedParts}. */
+  static List<String> repeatedParts() {
+    String service = "services:\n  web:\n    image: nginx\n";
+    return List.of(
+        "x-a: &a «aaaaaaaaaaaaaaaaaaaa»\n" + service + "    command: [«*a, »]\n",
+        service + "    environment: [«LARGE, »]\n",
+        service + "    command: [«$LARGE, »]\n",
+        service + "    user: «aaaaaaaaaaaaaaaaaaaa»\n«  s%: {extends: web}\n»",
+        service + "configs: {«c%: {environment: LARGE}, »}\n",
+        "networks: {default: {labels: {a: «aaaaaaaaaaaaaaaaaaaa»}}}\nservices:\n«  s%: {image: a}\n»");
+  }
+
+  /**
+   * The fuzzer's inputs are too short to fill the heap, so each part between « and » is repeated,
+   * with its number in place of %.
+   */
+  @DictionaryEntries({
+    "«",
+    "»",
+    "%",
+    "&a ",
+    "*a",
+    "<<: *a\n",
+    "$LARGE",
+    "LARGE",
+    "extends: ",
+    ", ",
+    "\n  "
+  })
+  @MethodSource("repeatedParts")
+  @FuzzTest
+  void fuzzesRepeatedParts(@NotNull String pattern) {
+    StringBuilder text = new StringBuilder();
+    String[] parts = pattern.split("[«»]", -1);
+    for (int i = 0; i < parts.length; i++) {
+      for (int copy = 0; copy < (i % 2 == 0 ? 1 : 4_000) && text.length() < 1 << 20; copy++) {
+        text.append(parts[i].replace("%", String.valueOf(copy)));
+      }
+    }
+    if (ComposeYaml.parse("compose.yml", text.toString(), LARGE)
+            instanceof ComposeParseResult.Parsed(var file, _)
+        && ComposeYaml.render(file, new StackName("blog"), Map.of())
+            instanceof RenderResult.Ready(var stack, _, _)) {
+      assertTrue(stack.compose().length() < 8 << 20);
+    }
+  }
+
   /** Every accepted file must render, and the result must parse again. */
   private static void assertRenders(ComposeFile file) {
     String text = render(file);
@@ -108,6 +159,7 @@ class ComposeFuzzTest {
         instanceof ComposeParseResult.Invalid(var problems)) {
       throw new AssertionError(problems + "\n" + text);
     }
+    DockerComposeFile.print(RenderedServices.parse(text).orElseThrow().file());
   }
 
   private static String render(ComposeFile file) {

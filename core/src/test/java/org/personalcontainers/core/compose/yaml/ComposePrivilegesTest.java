@@ -47,6 +47,18 @@ class ComposePrivilegesTest {
           volumes: [/opt/docker/services/blog2/x:/s] | | blog2
           volumes: [{type: bind, source: /, target: /s}] | | volumes: /
           volumes: ["/opt/docker/services/blog/{{.Service.Labels.up}}:/s"] | | .Service
+          environment: {A: "{{range 9999999999}}x{{end}}"} | | environment: a template
+          volumes: [d:/s] | volumes: {d: {labels: {a: "{{.Task.ID}}{{range 9}}{{end}}"}}} | d: a template
+          logging: {options: {tag: "{{pad .ID 999999999 9}}"}} | | logging: a template
+          credential_spec: {file: /etc/shadow} | | credential_spec
+          init: true | networks: {default: {ipam: {config: [{subnet: 192.168.1.0/24}]}}} | default has ipam
+          environment: ["{{`={{range 9}}{{end}}`}}"] | | environment: a template
+          deploy: {labels: ["traefik.http.services.a.loadbalancer.server.port=80@vault_app:80"]} | | must be a port number
+          deploy: {labels: ["traefik.http.services.a.loadBalancer.Server.Scheme=http://vault_app/?"]} | | must be http, https or h2c
+          deploy: {labels: ["traefik.http.services.a.loadbalancer.healthcheck.scheme=http://vault_app/?"]} | | must be http, https or h2c
+          deploy: {labels: ["traefik.http.services.a.loadbalancer.healthcheck.path=//vault_app/"]} | | must be a path
+          deploy: {labels: ["traefik.http.services.a.loadbalancer.healthcheck.path=http://vault_app/"]} | | must be a path
+          deploy: {labels: ["traefik.http.services.a.loadbalancer.healthcheck.url=http://vault_app/"]} | | can affect other stacks
           volumes: ["${DIR}:/s"] | | /etc
           volumes: [/opt/docker/private:/s] | | /opt/docker/private
           networks: {proxy_traefik: {aliases: [smtp.example.org]}} | networks: {proxy_traefik: {external: true}} | smtp.example.org
@@ -95,6 +107,7 @@ class ComposePrivilegesTest {
           """
           volumes: [/opt/docker/services/blog/data/:/a, /b, d:/c] | volumes: {d: {}}
           tmpfs: [/tmp] |
+          environment: {A: '{{.Task.Slot}}-{{ index .Service.Labels "a" }}{{"{{"}}', B: '{"a": {"b": 1}}'} |
           networks: [proxy_traefik, n] | networks: {proxy_traefik: {external: true}, n: {driver_opts: {encrypted: ""}}}
           sysctls: {net.core.somaxconn: 1024} |
           cap_drop: [ALL] |

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.compose.ComposeParseResult;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.SanitizedSource;
@@ -33,6 +35,23 @@ class ComposeResourceLimitsTest {
     String text = "services: {web: {image: nginx}}\n" + "# x\n".repeat(1_300_000);
     long nanos = cpuNanosToParse(text);
     assertTrue(nanos < Duration.ofSeconds(1).toNanos(), () -> "took " + nanos);
+  }
+
+  @Test
+  void readsLongTraefikRuleQuickly() {
+    String label = "traefik.http.routers.a.rule";
+    for (String rule :
+        List.of(
+            "Host(`" + ".".repeat(500_000) + "a`)",
+            "Host(`a" + ".".repeat(500_000) + "a`)",
+            "a".repeat(500_000))) {
+      assertTimeoutPreemptively(
+          Duration.ofSeconds(20),
+          () -> {
+            TraefikLabels.hosts(Map.of(label, rule));
+            TraefikLabels.privilege(label, rule);
+          });
+    }
   }
 
   /** Measures CPU time, because wall-clock time is unreliable on a busy machine. */
@@ -66,6 +85,13 @@ class ComposeResourceLimitsTest {
         bomb("dollar signs", service("command: '" + "$".repeat(1_000_000) + "'")),
         bomb("values", service("command: [" + "'$$', ".repeat(160_000) + "]")),
         bomb("ports", service("ports: [" + repeat(60_000, i -> "'" + (i + 1) + ":1', ") + "]")),
+        bomb(
+            "unused volumes",
+            "services: {"
+                + repeat(1_000, i -> "s" + i + ": {image: a}, ")
+                + "}\nvolumes: {"
+                + repeat(3_900, i -> "v" + i + ": {}, ")
+                + "}"),
         bomb("one port", service("ports: [" + "'80:80', ".repeat(100_000) + "]")),
         bomb(
             "networks",

@@ -29,7 +29,7 @@ final class SwarmStacks {
 
   static SwarmDecision deploy(
       SwarmStatus observed, StackName name, RenderedStack stack, Set<ServiceName> deferred) {
-    return switch (ComposeYaml.parse("-", stack.compose(), VariableValues.NONE)) {
+    return switch (ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)) {
       case ComposeParseResult.Invalid(var problems) ->
           SwarmDecision.rejected(problems.getFirst().toString());
       case ComposeParseResult.Parsed(ComposeFile file, var notices) ->

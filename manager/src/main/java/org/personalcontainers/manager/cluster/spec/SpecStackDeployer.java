@@ -46,6 +46,7 @@ import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.deploy.DeployRequestParser;
 import org.personalcontainers.manager.workload.deploy.StackEdit;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
@@ -317,8 +318,9 @@ public record SpecStackDeployer(
               .withOverrides(before.map(StackRevision::overrides).orElseGet(TreeMap::new))
               .withCause(cause);
       retention.checkQuota(revision);
-      StackAuthorizer.asOwner(name, state, repository, planningInput.apply(state))
-          .checkRevision(name, revision);
+      AuthorizedRevision authorized =
+          StackAuthorizer.asOwner(name, state, repository, planningInput.apply(state))
+              .checkRevision(name, revision);
       return repository
           .resolveSecrets(name, revision)
           .map(StackStateLookup::checkSize)
@@ -328,7 +330,7 @@ public record SpecStackDeployer(
               StackStateLookup.desired(name, resolved, existing)
                   .withSettings(specSettings.content()))
           .map(desired -> retention.withFallbacks(desired, revision))
-          .map(desired -> new Deployment(withFiles(retention.writes(revision), parsed), desired));
+          .map(desired -> new Deployment(withFiles(retention.writes(authorized), parsed), desired));
     } catch (ApiException needsOperator) {
       return Optional.empty();
     }

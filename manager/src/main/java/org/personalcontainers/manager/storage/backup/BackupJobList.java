@@ -424,7 +424,7 @@ final class BackupJobList {
     return target.location().orElseThrow() instanceof DataLocation.Shared shared
         && VolumeMount.all(file, name).stream()
             .filter(mount -> data.location(mount).equals(target.location()))
-            .allMatch(mount -> mount.isReadOnly(file))
+            .allMatch(VolumeMount::isReadOnly)
         && state.partialData(name).filter(it -> it.mounts().contains(target.mount())).isEmpty()
         && new BindSourceUploads(context).exists(shared);
   }

@@ -8,6 +8,7 @@ import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.HaproxyRouteParser;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -40,7 +41,7 @@ public final class IngressStackCheck {
   private static void check(StackName stack, ComposeService service, List<String> warnings) {
     SortedMap<String, String> labels = service.metadata().deployLabels();
     try {
-      if (Boolean.parseBoolean(labels.get("traefik.enable"))) {
+      if (TraefikLabels.isEnabled(labels)) {
         HaproxyRouteParser.parse(labels);
       }
     } catch (InvalidValueException unsupported) {

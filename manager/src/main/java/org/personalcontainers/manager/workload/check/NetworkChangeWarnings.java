@@ -29,7 +29,7 @@ public record NetworkChangeWarnings(StackName stack, StackRevision running) {
   }
 
   private SortedMap<String, String> networks(StackRevision revision) {
-    return ComposeYaml.parse(revision.file(), revision.stack().compose(), VariableValues.NONE)
+    return ComposeYaml.parseStored(revision.file(), revision.stack().compose(), VariableValues.NONE)
             instanceof ComposeParseResult.Parsed(var file, var _)
         ? ComposeYaml.networks(file, stack)
         : Collections.emptySortedMap();

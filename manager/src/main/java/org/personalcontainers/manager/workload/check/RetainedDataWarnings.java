@@ -35,7 +35,7 @@ public record RetainedDataWarnings(ClusterSpec spec) {
     file.services().values().stream()
         .flatMap(service -> service.resources().mounts().stream())
         .forEach(mount -> {
-          if (mount instanceof ServiceMount.HostBind(String source, var _) && isShared(source)) {
+          if (mount instanceof ServiceMount.HostBind(String source, var _, _) && isShared(source)) {
             paths.add(source);
           }
         });

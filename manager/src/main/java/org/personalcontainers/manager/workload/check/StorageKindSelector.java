@@ -164,7 +164,7 @@ final class StorageKindSelector {
     boolean isForData =
         withoutContent.contains(directory)
             && !FILE_NAME.matcher(directory.value()).matches()
-            && !group.mounts().stream().allMatch(user -> user.isReadOnly(file))
+            && !group.mounts().stream().allMatch(VolumeMount::isReadOnly)
             && group.services().stream()
                 .allMatch(user -> new RenderedServices(file).replicas(user).orElse(1) <= 1);
     StorageKind wanted = requested.orElse(isForData ? StorageKind.BLOCK : StorageKind.SHARED);

@@ -17,6 +17,7 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.StackName;
@@ -141,7 +142,7 @@ public record TraefikNameCheck(
     SortedMap<String, SortedSet<String>> names = new TreeMap<>();
     file.services().values().stream()
         .map(service -> service.metadata().deployLabels())
-        .filter(labels -> "true".equalsIgnoreCase(labels.getOrDefault("traefik.enable", "")))
+        .filter(TraefikLabels::isEnabled)
         .forEach(labels -> labels.forEach((label, text) -> add(names, label, text)));
     return names;
   }
@@ -232,7 +233,7 @@ public record TraefikNameCheck(
     }
 
     private static Stream<Router> routers(SortedMap<String, String> labels) {
-      return "true".equalsIgnoreCase(labels.getOrDefault("traefik.enable", ""))
+      return TraefikLabels.isEnabled(labels)
           ? labels.keySet().stream()
               .map(RULE::matcher)
               .filter(Matcher::matches)

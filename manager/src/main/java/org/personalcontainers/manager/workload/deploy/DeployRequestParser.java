@@ -130,7 +130,16 @@ public record DeployRequestParser(
     StackPasswords.Resolved passwords =
         new StackPasswords(repository, name).resolve(request.text(), given, previous);
     VariableValues values = VariableValues.merge(passwords.values(), given);
-    return switch (ComposeYaml.parse(request.file(), request.text(), values)) {
+    // A restore has no other file than the stored one.
+    boolean isStored =
+        edit.flatMap(StackEdit::base)
+            .filter(base -> base.text().equals(request.text()))
+            .isPresent();
+    ComposeParseResult result =
+        isStored
+            ? ComposeYaml.parseStored(request.file(), request.text(), values)
+            : ComposeYaml.parse(request.file(), request.text(), values);
+    return switch (result) {
       case ComposeParseResult.Invalid(List<FileProblem> problems) ->
           throw ApiException.invalidStack(problems);
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {

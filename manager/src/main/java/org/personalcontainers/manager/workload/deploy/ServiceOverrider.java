@@ -163,7 +163,7 @@ public record ServiceOverrider(ApiContext context, StackName name) {
           repository
               .find(name, number)
               .filter(old -> desired.filter(old::hasSameContent).isEmpty())
-              .flatMap(old -> repository.replace(name, old.withOverrides(images)))
+              .flatMap(old -> repository.recordImages(name, old.number(), images))
               .stream()
               .toList());
     });

@@ -99,7 +99,7 @@ public record StackEdit(
     VariableValues values =
         VariableValues.merge(
             revision.specSettings().values(), revision.values(), VariableValues.builtIn(name));
-    return ComposeYaml.parse(revision.file(), revision.text(), values)
+    return ComposeYaml.parseStored(revision.file(), revision.text(), values)
             instanceof ComposeParseResult.Parsed(ComposeFile source, _)
         ? new StackFileRepository(repository.documents())
             .attach(name, revision.stack())

@@ -46,6 +46,7 @@ import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -60,8 +61,7 @@ import org.personalcontainers.manager.workload.stack.VolumePins;
  */
 public record StackImport(
     ApiContext context,
-    StackName name,
-    StackRevision revision,
+    AuthorizedRevision authorized,
     Map<DocumentName, String> files,
     SortedMap<SecretName, SecretRecord> secrets,
     List<String> warnings) {
@@ -131,8 +131,9 @@ public record StackImport(
             .revision()
             .withOverrides(overrides(stored, manifest))
             .withCause(StackRevision.CauseKind.ROLLBACK, "restore");
-    StackAuthorizer.asOwner(name, state, repository, context.planningInput(state))
-        .checkRestore(name, revision, !isCopy && hasSameOwner(name, saved, repository));
+    AuthorizedRevision authorized =
+        StackAuthorizer.asOwner(name, state, repository, context.planningInput(state))
+            .checkRestore(name, revision, stored, !isCopy && hasSameOwner(name, saved, repository));
     StackRevisionRetention.of(context, state, name).checkQuota(revision);
     new HostAccessCheck(context, name, revision.stack()).requireUnusedAddresses();
     updater.resolveSecrets(repository, revision);
@@ -140,7 +141,7 @@ public record StackImport(
         .currentRevision()
         .flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack()))
         .ifPresent(warnings::add);
-    return new StackImport(context, name, revision, parsed.files(), secrets, warnings);
+    return new StackImport(context, authorized, parsed.files(), secrets, warnings);
   }
 
   private static String isolated(String text) {
@@ -282,8 +283,18 @@ public record StackImport(
         current.input(), records, current.existing(), current.isAbsent(), current.measure());
   }
 
+  public StackName name() {
+    return authorized.stack();
+  }
+
+  public StackRevision revision() {
+    return authorized.revision();
+  }
+
   /** Returns the change that makes this the revision of the stack, which is then stopped. */
   public Proposal.Accepted propose(ClusterState state, DesiredStack.PartialData partial) {
+    StackName name = name();
+    StackRevision revision = revision();
     StackUpdater updater = new StackUpdater(context, name);
     StackRepository repository = with(context, secrets);
     RenderedStack rendered = updater.resolveSecrets(repository, revision).stack();
@@ -291,7 +302,7 @@ public record StackImport(
       throw ApiException.conflict("stack \"" + name + "\" was changed concurrently", "try again");
     }
     List<DocumentWrite> writes =
-        new ArrayList<>(StackRevisionRetention.of(context, state, name).writes(revision));
+        new ArrayList<>(StackRevisionRetention.of(context, state, name).writes(authorized));
     writes.addAll(writes(context.cluster().documents(), secrets));
     DesiredStack stopped =
         new DesiredStack.Stopped(
@@ -341,6 +352,6 @@ public record StackImport(
 
   @Override
   public String toString() {
-    return "StackImport[" + name + "]";
+    return "StackImport[" + name() + "]";
   }
 }

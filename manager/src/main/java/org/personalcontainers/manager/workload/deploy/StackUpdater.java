@@ -72,6 +72,7 @@ import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.DeploymentSummarizer;
 import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
@@ -518,7 +519,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
               new OperationTask.Backup(action),
               context.attribution(apiRequest).by(),
               context.clock().instant()),
-          pendingWrites(revision));
+          pendingWrites(authorize(revision, apiRequest)));
     });
     List<String> allWarnings = new ArrayList<>(warnings);
     if (wantsBackup && !backsUp) {
@@ -529,11 +530,12 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         .withBackup(Objects.requireNonNull(backup.get()));
   }
 
-  private List<DocumentWrite> pendingWrites(StackRevision revision) {
+  private List<DocumentWrite> pendingWrites(AuthorizedRevision pending) {
     StackRepository repository = StackRepository.of(context);
     return Stream.concat(
-            Stream.of(repository.writePending(name, revision)),
-            new IngressNetworkAssignments(repository).writes(name, revision.stack()).stream())
+            Stream.of(repository.writePending(pending)),
+            new IngressNetworkAssignments(repository)
+                .writes(name, pending.revision().stack()).stream())
         .toList();
   }
 
@@ -566,7 +568,11 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
    * @param state without the backup's operation
    */
   public Proposal deployPending(ClusterState state, String actor) {
-    RequestContext request = RequestContext.of(new Caller(actor, UserRole.ADMIN, "local"));
+    // A secret can have got another owner during the backup, so the owner gets no admin's rights.
+    Caller owner = StackAuthorizer.ownerOf(name, StackRepository.of(context));
+    RequestContext request =
+        RequestContext.of(
+            owner.name().equals(actor) ? owner : new Caller(actor, UserRole.ADMIN, "local"));
     StackRevision revision = StackRepository.of(context).pending(name).orElseThrow(this::notFound);
     return proposal(
         state,
@@ -632,13 +638,18 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
 
   /** Checks that the caller can run the revision, and resolves its secrets. */
   SecretReferences.Resolved validate(StackRevision revision, RequestContext apiRequest) {
+    return resolveSecrets(StackRepository.of(context), authorize(revision, apiRequest).revision());
+  }
+
+  private AuthorizedRevision authorize(StackRevision revision, RequestContext apiRequest) {
     StackRepository repository = StackRepository.of(context);
     if (!repository.missingSecrets(revision).isEmpty()) {
       throw missingSecret(repository, revision);
     }
-    StackAuthorizer.of(context, apiRequest).checkRevision(name, revision);
+    AuthorizedRevision authorized =
+        StackAuthorizer.of(context, apiRequest).checkRevision(name, revision);
     new HostAccessCheck(context, name, revision.stack()).requireUnusedAddresses();
-    return resolveSecrets(repository, revision);
+    return authorized;
   }
 
   /** Renders the revision with the current values of its secrets. */
@@ -677,7 +688,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             || SourceRecord.of(stackRepository.documents(), name).isEmpty())) {
       return new Proposal.Rejected("stack \"" + name + "\" was stopped or detached");
     }
-    boolean same = validate(revision, apiRequest).stack().content().equals(desired.content());
+    AuthorizedRevision authorized = authorize(revision, apiRequest);
+    boolean same =
+        resolveSecrets(stackRepository, revision).stack().content().equals(desired.content());
     StackRevisionRetention retention = StackRevisionRetention.of(context, state, name);
     if (stackRepository.nextNumber(name) != revision.number() || !same) {
       return new Proposal.Rejected(
@@ -692,7 +705,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
             : retention.withFallbacks(desired, revision);
     var change =
         new Proposal.Accepted(
-            state.withStacks(lookup.with(state.stacks(), next)), retention.writes(revision));
+            state.withStacks(lookup.with(state.stacks(), next)), retention.writes(authorized));
     return pending.isPresent() && desired.blockVolumes().isPresent()
         ? addBlockStore(change, apiRequest)
         : withBlockStore(change, apiRequest);

@@ -33,6 +33,8 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
@@ -84,7 +86,9 @@ public record VolumeRelocation(
     var retention =
         new StackRevisionRetention(
             repository, name, observed(name), this::observed, state.stacks());
-    retention.writes(revision).forEach(write -> writes.put(write.name(), write));
+    AuthorizedRevision authorized =
+        StackAuthorizer.asOwner(name, state, repository, input).checkRevision(name, revision);
+    retention.writes(authorized).forEach(write -> writes.put(write.name(), write));
     return new Proposal.Accepted(
         state.withStacks(SortedCopies.with(state.stacks(), name, desired(repository, revision))),
         List.copyOf(writes.values()));

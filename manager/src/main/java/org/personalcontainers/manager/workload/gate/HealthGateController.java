@@ -313,13 +313,17 @@ public final class HealthGateController {
               .withSettings(fallback.specSettings().content())
               .withLastGoodRevision(gate().fallback())
               .withGate(HealthGate.restoring(rollback));
-      StackRevision marked = failed.rolledBack(Problem.describe(problems));
       List<DocumentWrite> pins =
           new VolumePins(repository.documents()).writes(name, fallback.stack());
       return proposal(
           state,
           restored,
-          Stream.concat(repository.replace(name, marked).stream(), pins.stream()).toList());
+          Stream.concat(
+                  repository
+                      .markRolledBack(name, failed.number(), Problem.describe(problems))
+                      .stream(),
+                  pins.stream())
+              .toList());
     }
 
     private static ApiException notStored() {

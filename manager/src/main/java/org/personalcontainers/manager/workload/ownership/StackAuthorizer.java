@@ -16,6 +16,7 @@ import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.api.access.CallerIdentity;
 import org.personalcontainers.core.api.workload.StackOwners;
+import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
@@ -25,6 +26,7 @@ import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
@@ -32,6 +34,7 @@ import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.spec.SourceName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.manager.access.Caller;
@@ -42,6 +45,7 @@ import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
+import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
@@ -76,14 +80,16 @@ public record StackAuthorizer(
   /** For a change that the cluster makes by itself, which gives an owner no admin's rights. */
   public static StackAuthorizer asOwner(
       StackName name, ClusterState state, StackRepository stacks, PlanningInput input) {
-    Caller owner =
-        StackOwnership.read(stacks.documents())
-            .of(name)
-            .map(user ->
-                new Caller(
-                    user.value(), UserRole.DEPLOYER, "local", CallerIdentity.Method.TOKEN, ""))
-            .orElse(new Caller("cluster.yml", UserRole.ADMIN, "local"));
-    return of(owner, state, stacks, input);
+    return of(ownerOf(name, stacks), state, stacks, input);
+  }
+
+  /** Returns the stack's owner as a deployer, or else an admin. */
+  public static Caller ownerOf(StackName name, StackRepository stacks) {
+    return StackOwnership.read(stacks.documents())
+        .of(name)
+        .map(user ->
+            new Caller(user.value(), UserRole.DEPLOYER, "local", CallerIdentity.Method.TOKEN, ""))
+        .orElse(new Caller("cluster.yml", UserRole.ADMIN, "local"));
   }
 
   private static StackAuthorizer of(
@@ -157,7 +163,7 @@ public record StackAuthorizer(
   }
 
   /** Checks a revision before it is stored or started, whoever deploys it. */
-  public void checkRevision(StackName name, StackRevision revision) {
+  public AuthorizedRevision checkRevision(StackName name, StackRevision revision) {
     checkAccess(name);
     // In a dry run, a deployer has not claimed the name yet.
     Optional<UserName> owner = isAdmin() ? owners.of(name) : caller.user();
@@ -177,29 +183,76 @@ public record StackAuthorizer(
               + name
               + " --none");
     }
+    List<StackRevision> earlier = earlierGrants(name, revision, owner);
+    Stream<StackRevision> granted = Stream.concat(current.stream(), earlier.stream());
     reject(
         "stack \"" + name + "\" cannot use what belongs to others",
-        Stream.concat(addedSecrets(revision, current, owner), addedShares(name, revision, current)),
+        Stream.concat(
+            addedSecrets(revision, current, earlier, owner),
+            isAdmin() ? Stream.empty() : addedShares(name, revision, granted)),
         "use secrets that the stack's owner has set; if an admin deploys the stack with another secret, network, share or registry, it keeps that");
+    return authorize(name, revision, owner);
+  }
+
+  /** The checks for every revision of every stack. */
+  private AuthorizedRevision authorize(
+      StackName name, StackRevision revision, Optional<UserName> owner) {
+    // An agent deploys only what it can parse.
+    if (ComposeYaml.parseStored(
+            name + " (rendered)", revision.stack().compose(), VariableValues.NONE)
+        instanceof ComposeParseResult.Invalid(var problems)) {
+      throw ApiException.invalidStack(problems);
+    }
     checkConflicts(name, Optional.of(revision), owner);
+    return new AuthorizedRevision(name, revision);
+  }
+
+  /**
+   * Returns the stored revisions of the same file that only the owner has replaced. A rollback
+   * keeps what they were granted. A source has what its settings allow now.
+   */
+  private List<StackRevision> earlierGrants(
+      StackName name, StackRevision revision, Optional<UserName> owner) {
+    List<StackRevision> found = new ArrayList<>();
+    if (owner.filter(it -> !it.value().startsWith(SourceName.ACTOR_PREFIX)).isPresent()) {
+      int next = stacks.nextNumber(name);
+      for (StackRevision old : stacks.revisions(name)) {
+        // A revision that is no longer stored may have been an admin's.
+        if (old.number() != --next) {
+          break;
+        }
+        if (old.text().equals(revision.text())) {
+          found.add(old);
+        }
+        if (!old.by().equals(owner.orElseThrow().value())) {
+          break;
+        }
+      }
+    }
+    return found;
   }
 
   /**
    * The owner of a name must get neither a privileged revision, nor the data of others.
    *
+   * @param saved the revision in the backup, whose grants stay valid
    * @param isOwn whether the backup was made under the same name and owner
    */
-  public void checkRestore(StackName name, StackRevision revision, boolean isOwn) {
-    checkConflicts(name, Optional.of(revision), owners.of(name));
+  public AuthorizedRevision checkRestore(
+      StackName name, StackRevision revision, StackRevision saved, boolean isOwn) {
     if (owners.of(name).isPresent()) {
       reject(
           "stack \"%s\" belongs to %s, so it cannot get this backup"
               .formatted(name, describe(owners.of(name))),
           isOwn
-              ? privileges(name, revision)
+              ? Stream.concat(
+                  privileges(name, revision),
+                  addedShares(
+                      name, revision, Stream.concat(current(name).stream(), Stream.of(saved))))
               : Stream.of("it is the backup of another stack or owner"),
           "choose another name, or run: pcctl stack owner " + name + " --none");
     }
+    return authorize(name, revision, owners.of(name));
   }
 
   /** A rollback can restore any stored revision, so all of them must be unprivileged. */
@@ -240,13 +293,25 @@ public record StackAuthorizer(
 
   /** An admin can add an admin's secret to any stack. A deployer's secret stays in their stacks. */
   private Stream<String> addedSecrets(
-      StackRevision revision, Optional<StackRevision> current, Optional<UserName> owner) {
+      StackRevision revision,
+      Optional<StackRevision> current,
+      List<StackRevision> earlier,
+      Optional<UserName> owner) {
     return revision.secretUses().references().keySet().stream()
         .filter(secret -> current.filter(before -> uses(before, secret)).isEmpty())
+        .filter(secret ->
+            earlier.stream().noneMatch(old -> uses(old, secret) && isUnchangedSince(secret, old)))
         .filter(
             secret -> !allowedForSource(owner).contains(SharedResource.Kind.SECRET.named(secret)))
         .filter(secret -> secretOwner(secret).isEmpty() ? !isAdmin() : !canAdd(secret, owner))
         .map(secret -> "secret " + secret + " belongs to " + describe(secretOwner(secret)));
+  }
+
+  /** Another secret can have the name by now. */
+  private boolean isUnchangedSince(SecretName secret, StackRevision revision) {
+    return secretRecord(secret)
+        .filter(it -> it.owner().isEmpty() && it.at().isBefore(revision.at()))
+        .isPresent();
   }
 
   private boolean canAdd(SecretName secret, Optional<UserName> owner) {
@@ -261,12 +326,9 @@ public record StackAuthorizer(
   }
 
   private Stream<String> addedShares(
-      StackName name, StackRevision revision, Optional<StackRevision> current) {
-    if (isAdmin()) {
-      return Stream.empty();
-    }
+      StackName name, StackRevision revision, Stream<StackRevision> granted) {
     Set<SharedResource> added = composePrivileges(name).shared(content(name, revision));
-    current.ifPresent(
+    granted.forEach(
         before -> added.removeAll(composePrivileges(name).shared(content(name, before))));
     for (SharedResource allowed : allowedForSource(caller.user())) {
       added.remove(allowed);
@@ -382,10 +444,13 @@ public record StackAuthorizer(
   }
 
   private Optional<UserName> secretOwner(SecretName secret) {
+    return secretRecord(secret).flatMap(SecretRecord::owner);
+  }
+
+  private Optional<SecretRecord> secretRecord(SecretName secret) {
     return new SecretRepository(stacks.documents())
         .find(secret)
-        .flatMap(SecretRepository.StoredSecret::record)
-        .flatMap(SecretRecord::owner);
+        .flatMap(SecretRepository.StoredSecret::record);
   }
 
   private Optional<StackRevision> current(StackName name) {

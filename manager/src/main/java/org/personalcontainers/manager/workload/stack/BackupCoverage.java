@@ -145,12 +145,12 @@ public final class BackupCoverage {
 
   private Optional<String> whyNot(ServiceMount mount) {
     return switch (mount) {
-      case ServiceMount.Volume(var key, _) ->
+      case ServiceMount.Volume(var key, _, _) ->
           Optional.of(
               key.isEmpty()
                   ? "it is an anonymous volume"
                   : "the volume has a driver, or exists on several nodes");
-      case ServiceMount.HostBind(String path, _) ->
+      case ServiceMount.HostBind(String path, _, _) ->
           Optional.of(
                   path
                       + (mount.share().isPresent()

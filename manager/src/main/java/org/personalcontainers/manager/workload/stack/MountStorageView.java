@@ -43,12 +43,12 @@ public record MountStorageView(PlanningInput input, StackName stack) {
   }
 
   private static MountStorage unmanaged(ComposeService service, ServiceMount mount) {
-    if (mount instanceof ServiceMount.HostBind(String source, String target)
+    if (mount instanceof ServiceMount.HostBind(String source, String target, _)
         && mount.share().isPresent()) {
       return new MountStorage(
           service.name(), target, Kind.NAS, source, Optional.empty(), Optional.of(true));
     }
-    return mount instanceof ServiceMount.HostBind(String source, String target)
+    return mount instanceof ServiceMount.HostBind(String source, String target, _)
         ? new MountStorage(
             service.name(), target, Kind.HOST, source, Optional.empty(), Optional.empty())
         : new MountStorage(
@@ -70,7 +70,7 @@ public record MountStorageView(PlanningInput input, StackName stack) {
             .isPresent()
         && sharedVolume(input, mount).isEmpty()
         && mount.mount().share().isEmpty()
-        && !mount.isReadOnly(file);
+        && !mount.isReadOnly();
   }
 
   MountStorage describe(VolumeMount mount) {

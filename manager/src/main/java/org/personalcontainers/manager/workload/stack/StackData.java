@@ -177,7 +177,7 @@ public record StackData(ClusterState state, StackRepository repository) {
             revision.specSettings().values(),
             revision.values(),
             VariableValues.builtIn(use.stack()));
-    return ComposeYaml.parse(revision.file(), revision.text(), values)
+    return ComposeYaml.parseStored(revision.file(), revision.text(), values)
             instanceof ComposeParseResult.Parsed(var file, _)
         && VolumeMount.all(file, use.stack()).stream()
             .filter(mount -> mount.volume().equals(use.mount().volume()))

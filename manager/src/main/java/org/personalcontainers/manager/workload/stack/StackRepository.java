@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ClusterSecret;
@@ -18,6 +19,8 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
+import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -198,10 +201,10 @@ public record StackRepository(
         .flatMap(StackRepository::read);
   }
 
-  public DocumentWrite writePending(StackName stack, StackRevision revision) {
-    DocumentName name = DocumentName.of(PENDING_KIND, stack);
+  public DocumentWrite writePending(AuthorizedRevision pending) {
+    DocumentName name = DocumentName.of(PENDING_KIND, pending.stack());
     return new DocumentWrite.Put(
-        name, DocumentWrite.revisionIn(documents, name), revision.encode());
+        name, DocumentWrite.revisionIn(documents, name), pending.revision().encode());
   }
 
   public Optional<DocumentWrite> deletePending(StackName stack) {
@@ -273,7 +276,7 @@ public record StackRepository(
    * @param failed the number of a revision that never worked, which is marked as rolled back
    * @param kept the revisions that ran or were healthy last, which are never evicted for their age
    */
-  public List<DocumentWrite> writes(
+  List<DocumentWrite> writes(
       StackName stack, StackRevision revision, Optional<Integer> failed, List<Integer> kept) {
     List<DocumentWrite> writes = new ArrayList<>();
     writes.add(revision.write(stack));
@@ -293,15 +296,29 @@ public record StackRepository(
       if (++count > MAX_REVISIONS && !isNewVersion && !kept.contains(old.number())) {
         delete(StackRevision.name(stack, old.number())).ifPresent(writes::add);
       } else if (hasJustFailed) {
-        replace(stack, old.rolledBack("swarm rolled back the update")).ifPresent(writes::add);
+        markRolledBack(stack, old.number(), "swarm rolled back the update").ifPresent(writes::add);
       }
     }
     return writes;
   }
 
-  public Optional<DocumentWrite> replace(StackName stack, StackRevision revision) {
-    return Optional.ofNullable(documents.get(StackRevision.name(stack, revision.number())))
-        .map(old -> new DocumentWrite.Put(old.name(), old.revision(), revision.encode()));
+  public Optional<DocumentWrite> markRolledBack(StackName stack, int number, String reason) {
+    return update(stack, number, old -> old.rolledBack(reason));
+  }
+
+  /** Records the images that an earlier revision ran. A rollback to it authorizes it again. */
+  public Optional<DocumentWrite> recordImages(
+      StackName stack, int number, Map<ServiceName, ServiceOverride> images) {
+    return update(stack, number, old -> old.withOverrides(images));
+  }
+
+  private Optional<DocumentWrite> update(
+      StackName stack, int number, UnaryOperator<StackRevision> change) {
+    return Optional.ofNullable(documents.get(StackRevision.name(stack, number)))
+        .flatMap(old ->
+            read(old)
+                .map(change)
+                .map(next -> new DocumentWrite.Put(old.name(), old.revision(), next.encode())));
   }
 
   private Optional<DocumentWrite> delete(DocumentName name) {

@@ -47,7 +47,15 @@ public record StackRevisionRetention(
    * Returns the writes that store the revision and evict old ones to make room. A fallback with the
    * same content is not needed.
    */
-  public List<DocumentWrite> writes(StackRevision revision) {
+  public List<DocumentWrite> writes(AuthorizedRevision authorized) {
+    if (!authorized.stack().equals(name)) {
+      throw new IllegalArgumentException(
+          "the revision was authorized for stack " + authorized.stack());
+    }
+    return writes(authorized.revision());
+  }
+
+  private List<DocumentWrite> writes(StackRevision revision) {
     List<Integer> kept =
         Stream.concat(lastRunRevision().stream(), lastHealthyRevision().stream()).toList();
     StackRevision positioned = lastGoodRevision().map(revision::positionedAfter).orElse(revision);

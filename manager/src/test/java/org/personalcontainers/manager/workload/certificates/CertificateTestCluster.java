@@ -40,8 +40,10 @@ import org.personalcontainers.manager.store.InMemoryRaftGroup;
 import org.personalcontainers.manager.store.MemberAddress;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.StoreResult;
+import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
 
 /** Three nodes, two manager stores and a manual clock. */
 final class CertificateTestCluster {
@@ -165,7 +167,9 @@ final class CertificateTestCluster {
     TreeMap<StackName, DesiredStack> desiredStacks = new TreeMap<>();
     desiredStacks.put(name, new DesiredStack.Running(stack.content(), new TreeMap<>(), 0));
     List<DocumentWrite> documents =
-        stackRepository.writes(name, revision, Optional.empty(), List.of());
+        new StackRevisionRetention(
+                stackRepository, name, Optional.empty(), _ -> Optional.empty(), new TreeMap<>())
+            .writes(new AuthorizedRevision(name, revision));
     change(state ->
         new StateChangeRequest.Proposal.Accepted(state.withStacks(desiredStacks), documents));
   }

@@ -7,6 +7,7 @@ import static org.personalcontainers.manager.api.UserApiFixture.ROOT;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -353,6 +354,53 @@ class DeployerStacksTest {
     assertEquals(403, deploy(dora, "shop", text));
     assertDeploys(ROOT, "shop", text);
     assertDeploys(dora, "shop", text.replace("nginx", "httpd"));
+  }
+
+  /** The login's address in the current revision makes a rollback render the old file again. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a:/x\\0/host\\0/:rw,}/data | NUL character",
+        "/:/host}/data | is not directly in",
+        "/mnt/shares/media:/m}/data | share"
+      })
+  void rollbackAuthorizesWhatVariableSwitchesOn(String mount, String expected) throws Exception {
+    stacks.applySpec("shares: {media: {url: 'nfs://192.168.1.20/media'}}\n");
+    assertDeploys(
+        dora,
+        "shop",
+        PLAIN
+            + "    volumes: [\"${PCCTL_LOGIN:+"
+            + mount
+            + "\"]\nvolumes: {a: {x-storage: local}}\n");
+    assertDeploys(dora, "shop", PLAIN + "    environment: {X: 'http://127.0.0.1:7675/'}\n");
+
+    String response = new String(stacks.perform("shop", "rollback").body(), StandardCharsets.UTF_8);
+
+    assertTrue(response.contains(expected), response);
+    assertEquals(2, stacks.storedRevisions("shop").size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        PLAIN + SECRET,
+        PLAIN + "    networks: [backend]\nnetworks: {backend: {external: true}}\n"
+      })
+  void rollbackKeepsGrantUntilAdminDeploysWithoutIt(String granted) throws Exception {
+    stacks.storeSecret("db", "one");
+    stacks.applySpec("  backend: {subnet: 172.20.30.0/24}\n");
+    stacks.users().fixture().advanceClock(Duration.ofSeconds(1));
+    assertDeploys(dora, "shop", PLAIN);
+    assertDeploys(ROOT, "shop", granted);
+    assertDeploys(dora, "shop", PLAIN + "    user: '1'\n");
+    assertEquals(200, stacks.perform("shop", "rollback").status());
+    stacks.executePlan();
+
+    assertDeploys(ROOT, "shop", PLAIN + "    user: '2'\n");
+    stacks.actAs(dora);
+    assertEquals(403, stacks.perform("shop", "rollback").status());
   }
 
   @Test
