@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +23,13 @@ import java.util.stream.Stream;
 public final class ProcessCommandRunner implements CommandRunner {
   private static final int MAX_OUTPUT_BYTES = 4 << 20;
   private static final int MAX_QUOTED_LENGTH = 200;
+
+  /**
+   * A virtual thread that waits on a pipe keeps its carrier. On two cores, one quiet command could
+   * then stall all other virtual threads.
+   */
+  private static final Executor PIPES =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("process-pipe").daemon().factory());
 
   /**
    * How long to wait for output after the process exits. A child process can hold the pipe open,
@@ -69,7 +78,7 @@ public final class ProcessCommandRunner implements CommandRunner {
   private Result await(Process process, Duration timeout, List<String> argv, String input) {
     CompletableFuture<String> stdout = readAsync(process.getInputStream());
     CompletableFuture<String> stderr = readAsync(process.getErrorStream());
-    Thread.ofVirtual().start(() -> writeStdin(process, input));
+    PIPES.execute(() -> writeStdin(process, input));
     try {
       return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)
           ? collectOutput(process, stdout, stderr)
@@ -114,7 +123,7 @@ public final class ProcessCommandRunner implements CommandRunner {
 
   private static CompletableFuture<String> readAsync(InputStream stream) {
     CompletableFuture<String> text = new CompletableFuture<>();
-    Thread.ofVirtual().start(() -> read(stream, text));
+    PIPES.execute(() -> read(stream, text));
     return text;
   }
 

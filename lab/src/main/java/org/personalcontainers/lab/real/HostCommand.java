@@ -19,7 +19,10 @@ public record HostCommand(List<String> arguments, Path input, Duration timeout) 
   private static final int TIMEOUT_OUTPUT_LINES = 40;
   private static final Path NO_INPUT = Path.of("/dev/null");
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-  private static final ExecutorService READERS = Executors.newVirtualThreadPerTaskExecutor();
+
+  /** Virtual threads that wait on pipes would keep their carriers, and stall the lab's servers. */
+  private static final ExecutorService READERS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
 
   public HostCommand {
     arguments = List.copyOf(arguments);
