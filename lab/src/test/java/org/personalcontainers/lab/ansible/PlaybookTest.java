@@ -92,7 +92,8 @@ class PlaybookTest {
     // Docker reads its settings at start, when it also writes its PID file.
     node.output("test", "/etc/docker/daemon.json", "-ot", "/run/docker.pid");
     node.output("gluster", "--version");
-    assertTrue(new InstalledHealFix(node).isBuilt());
+    // The fix is built from a Debian source package.
+    assertEquals(hasDpkg(node), new InstalledHealFix(node).isBuilt(), node.toString());
     assertEquals(
         "600 root", node.output("stat", "-c", "%a %U", "/etc/personal-containers/join.yml"));
     assertEquals(

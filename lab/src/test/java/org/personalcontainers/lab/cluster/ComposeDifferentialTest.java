@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +45,10 @@ import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * Compares our model of each file that a deployer can deploy with what Docker reads from our
@@ -99,8 +105,7 @@ class ComposeDifferentialTest {
               + Files.readString(directory.resolve(i + ".err"));
       assertTrue(!read.isEmpty(), context);
       SortedSet<String> expected = expected(file.model());
-      assertEquals(
-          expected, actual(new ObjectMapper().valueToTree(new Yaml().load(read))), context);
+      assertEquals(expected, actual(tree(new Yaml().compose(new StringReader(read)))), context);
       expected.stream()
           .map(it -> it.split(" ", 2)[0])
           .distinct()
@@ -215,6 +220,24 @@ class ComposeDifferentialTest {
         .at(section, key.value(), "name")
         .map(it -> ((YamlNode.Scalar) it).text())
         .orElse(key.value());
+  }
+
+  /** Reads every scalar as text, because Docker prints the key "<<" without quotes. */
+  private static JsonNode tree(Node node) {
+    return switch (node) {
+      case MappingNode mapping -> {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        mapping
+            .getValue()
+            .forEach(it -> object.set(tree(it.getKeyNode()).asText(), tree(it.getValueNode())));
+        yield object;
+      }
+      case SequenceNode list ->
+          JsonNodeFactory.instance
+              .arrayNode()
+              .addAll(list.getValue().stream().map(ComposeDifferentialTest::tree).toList());
+      default -> JsonNodeFactory.instance.textNode(((ScalarNode) node).getValue());
+    };
   }
 
   private static SortedSet<String> actual(JsonNode file) {
