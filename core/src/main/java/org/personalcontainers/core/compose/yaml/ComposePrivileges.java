@@ -107,7 +107,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
           .flatMap(settings -> settings)
           .forEach(setting -> found.add("service \"" + service.name() + "\": " + setting));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /**
