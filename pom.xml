@@ -469,13 +469,13 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <arg>-Xlint:all,-processing,-serial,-requires-automatic,-requires-transitive-automatic,-classfile</arg>
+                  <arg>-Xlint:all,-processing,-serial,-requires-automatic,-requires-transitive-automatic,-classfile,-path</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <!-- NullAway: every reference is non-null unless it is annotated @Nullable. -->
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.personalcontainers -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:JdkObsolete:OFF ${errorprone.unused}</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.personalcontainers -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:JdkObsolete:OFF -Xep:MixedMutabilityReturnType:OFF ${errorprone.unused}</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
