@@ -117,9 +117,10 @@ final class HealRaceDrill implements Drill {
       int before = startedHeals();
       int resets = 0;
       long startNanos = System.nanoTime();
+      Duration timeout = TIMEOUT.multipliedBy(heals).dividedBy(MIN_HEALS);
       while (resets < MIN_RESETS || startedHeals() - before < heals) {
         context.check(
-            DrillContext.secondsSince(startNanos) < TIMEOUT.toSeconds() * heals / MIN_HEALS,
+            DrillContext.secondsSince(startNanos) < timeout.toSeconds(),
             "only " + (startedHeals() - before) + " heals have started on " + volume);
         List<String> ports = awaitConnections();
         // Another command can hold Gluster's lock.
@@ -156,14 +157,15 @@ final class HealRaceDrill implements Drill {
     }
 
     private void awaitNothingIn(String query) {
-      String count = "gluster volume heal %s %s | grep -cx 'Number of entries: 0'";
+      String count =
+          "gluster volume heal %s %s | grep -cx 'Number of entries: 0'".formatted(volume, query);
       Await.until(
           Duration.ofMinutes(3),
           Duration.ofSeconds(2),
           "volume " + volume + " to heal",
           () ->
               writer
-                  .run("sh", "-c", count.formatted(volume, query))
+                  .run("sh", "-c", count)
                   .text()
                   .equals(Integer.toString(context.nodes().size())));
     }
