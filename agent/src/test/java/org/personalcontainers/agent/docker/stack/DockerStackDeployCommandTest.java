@@ -61,7 +61,8 @@ class DockerStackDeployCommandTest {
     String warning = "Ignoring unsupported options: restart\n\n";
     assertEquals(
         new DaemonResult.Done(), deploy(new CommandRunner.Exited(0, "Creating ...", warning)));
-    assertEquals(List.of(STACK.compose() + "    cap_drop:\n      - NET_RAW\n"), inputs);
+    assertEquals(
+        List.of(STACK.compose() + "    cap_drop:\n      - NET_RAW\n    deploy: {}\n"), inputs);
     assertFalse(commands.toString().contains("hunter2"), commands.toString());
     assertEquals("blog", commands.getFirst().getLast());
   }
