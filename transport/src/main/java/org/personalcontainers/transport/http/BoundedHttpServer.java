@@ -20,6 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,6 +56,7 @@ import org.personalcontainers.transport.identity.UnixGroups;
 public final class BoundedHttpServer implements AutoCloseable {
   private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(100);
 
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final int BACKLOG = 64;
 
   private static final int POOLED_BYTES = 256 * 1024;
@@ -347,13 +352,25 @@ public final class BoundedHttpServer implements AutoCloseable {
     }
   }
 
+  /**
+   * Jetty can wait forever for its selector. All sockets are closed by now, so it is left behind.
+   */
   private void stopJetty() throws IOException {
-    // Jetty waits for its selector, which fails on an interrupted thread.
+    FutureTask<Boolean> stop =
+        new FutureTask<>(() -> {
+          jetty.stop();
+          return true;
+        });
+    Thread.ofVirtual().name("http-stop").start(stop);
     boolean interrupted = Thread.interrupted();
     try {
-      jetty.stop();
-    } catch (Exception e) {
-      throw new IOException("cannot stop the HTTP server: " + e, e);
+      stop.get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      stop.cancel(true);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    } catch (ExecutionException e) {
+      throw new IOException("cannot stop the HTTP server: " + e.getCause(), e);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
