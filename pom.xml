@@ -197,7 +197,8 @@
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
-        <version>5.5.1</version>
+        <!-- 5.5 cannot read an early response, such as 413, after the request's body has failed. -->
+        <version>5.4.4</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
