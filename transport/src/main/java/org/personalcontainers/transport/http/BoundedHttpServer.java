@@ -361,12 +361,12 @@ public final class BoundedHttpServer implements AutoCloseable {
           jetty.stop();
           return true;
         });
-    Thread.ofVirtual().name("http-stop").start(stop);
+    Thread stopper = Thread.ofVirtual().name("http-stop").start(stop);
     boolean interrupted = Thread.interrupted();
     try {
       stop.get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      stop.cancel(true);
+      stopper.interrupt();
     } catch (InterruptedException e) {
       interrupted = true;
     } catch (ExecutionException e) {
