@@ -172,8 +172,7 @@ class DeployerOnNodesTest {
   }
 
   /** Tries each value in each option of a backend, and deploys all that a deployer can set. */
-  @Test
-  void traefikHasNoBackendOutsideTheService() throws IOException {
+  private int deployHostileLabels() {
     List<String> values =
         List.of(
             "9898",
@@ -227,6 +226,12 @@ class DeployerOnNodesTest {
     }
     assertTrue(count > 20, file.toString());
     succeed(exports + deployCommand("hop", file.toString()));
+    return count;
+  }
+
+  @Test
+  void traefikHasNoBackendOutsideTheService() throws IOException {
+    int count = deployHostileLabels();
     succeed(
         deployCommand(
             "api",

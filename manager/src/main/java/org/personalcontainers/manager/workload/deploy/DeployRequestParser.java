@@ -130,16 +130,7 @@ public record DeployRequestParser(
     StackPasswords.Resolved passwords =
         new StackPasswords(repository, name).resolve(request.text(), given, previous);
     VariableValues values = VariableValues.merge(passwords.values(), given);
-    // A restore has no other file than the stored one.
-    boolean isStored =
-        edit.flatMap(StackEdit::base)
-            .filter(base -> base.text().equals(request.text()))
-            .isPresent();
-    ComposeParseResult result =
-        isStored
-            ? ComposeYaml.parseStored(request.file(), request.text(), values)
-            : ComposeYaml.parse(request.file(), request.text(), values);
-    return switch (result) {
+    return switch (parseText(request, edit, values)) {
       case ComposeParseResult.Invalid(List<FileProblem> problems) ->
           throw ApiException.invalidStack(problems);
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
@@ -185,6 +176,16 @@ public record DeployRequestParser(
             passwords.generated());
       }
     };
+  }
+
+  /** A restore has no other file than the stored one. */
+  private static ComposeParseResult parseText(
+      DeployStackRequest request, Optional<StackEdit> edit, VariableValues values) {
+    return edit.flatMap(StackEdit::base)
+            .filter(base -> base.text().equals(request.text()))
+            .isPresent()
+        ? ComposeYaml.parseStored(request.file(), request.text(), values)
+        : ComposeYaml.parse(request.file(), request.text(), values);
   }
 
   private ComposeFile withLogin(ComposeFile file, ClusterSpec spec) {

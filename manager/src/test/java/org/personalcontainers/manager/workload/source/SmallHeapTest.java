@@ -72,6 +72,11 @@ class SmallHeapTest {
                 + "}}}\nservices:\n"
                 + repeat(4_000, "  s#: {image: a}\n")));
     all.put("mounts", compose(APP + "    volumes: [" + repeat(40_000, "./#:/#,") + "/x]"));
+    addProjects(all);
+    return all;
+  }
+
+  private static void addProjects(Map<String, Map<String, String>> all) {
     all.put(
         "extends-file",
         compose(
@@ -107,7 +112,6 @@ class SmallHeapTest {
             APP + "    volumes: [" + repeat(2_000, "'./d:/#" + "a".repeat(300) + ":ro',") + "]");
     IntStream.range(0, 90).forEach(number -> directory.put("d/" + number, "x"));
     all.put("directories", directory);
-    return all;
   }
 
   private static Map<String, String> compose(String text, String... pathsAndTexts) {
