@@ -119,7 +119,8 @@ final class InstallHost implements AutoCloseable {
     }
   }
 
-  void install(
+  /** Returns the warnings. */
+  List<String> install(
       Optional<PackageSource> packages, Optional<String> joinFile, Consumer<String> progress) {
     List<String> options = new ArrayList<>();
     switch (packages.orElse(null)) {
@@ -134,7 +135,9 @@ final class InstallHost implements AutoCloseable {
       case null -> progress.accept("Configuring");
     }
     joinFile.ifPresent(text -> upload("join.yml", text.getBytes(UTF_8)));
-    require(runScript("install", options, line -> describeProgress(line).ifPresent(progress)));
+    return require(
+            runScript("install", options, line -> describeProgress(line).ifPresent(progress)))
+        .values("warning");
   }
 
   /**

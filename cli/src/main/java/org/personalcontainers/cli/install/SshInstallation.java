@@ -75,6 +75,7 @@ final class SshInstallation implements AutoCloseable {
     final List<String> changes = new ArrayList<>();
     Optional<InstallHost.Facts> checked = Optional.empty();
     Optional<CliException> error = Optional.empty();
+    List<String> installWarnings = List.of();
     boolean getsJoinFile;
     boolean answered;
     volatile String status = "Checking";
@@ -345,10 +346,11 @@ final class SshInstallation implements AutoCloseable {
         active().stream().anyMatch(needsJoinFile) ? Optional.of(joinFile.get()) : Optional.empty();
     inParallel(target -> {
       if (!target.changes.isEmpty()) {
-        target.host.install(
-            Optional.of(settings.packages()).filter(_ -> !target.facts().hasPackages()),
-            text.filter(_ -> needsJoinFile.test(target)),
-            target::show);
+        target.installWarnings =
+            target.host.install(
+                Optional.of(settings.packages()).filter(_ -> !target.facts().hasPackages()),
+                text.filter(_ -> needsJoinFile.test(target)),
+                target::show);
         target.show("Installed");
       }
     });
@@ -448,7 +450,8 @@ final class SshInstallation implements AutoCloseable {
   }
 
   private void warn(Target target) {
-    target.facts().warnings().forEach(warning -> console.warn(target.label + ": " + warning));
+    Stream.concat(target.facts().warnings().stream(), target.installWarnings.stream())
+        .forEach(warning -> console.warn(target.label + ": " + warning));
     if (target.facts().hasUfw() && !target.isMember()) {
       console.warn(
           target.label

@@ -18,6 +18,7 @@ packages="personal-containers-agent personal-containers-manager pcctl"
 join_file=/etc/personal-containers/join.yml
 kernel_options=/boot/firmware/cmdline.txt
 log=/var/log/personal-containers-install.log
+heal_fix=/usr/share/personal-containers/heal-fix/heal-fix
 required_mb=2000
 
 # Usage: fail MESSAGE HINT
@@ -76,6 +77,16 @@ has_packages() {
 
 has_running_agent() {
     systemctl -q is-active personal-containers-agent
+}
+
+# The agent's package compiles the fix, and is installed even if that fails.
+has_heal_fix() {
+    [ ! -x $heal_fix ] || ls /usr/lib/*/glusterfs/*/filter/personal-containers.heal-fix > /dev/null 2>&1
+}
+
+warn_without_heal_fix() {
+    has_heal_fix ||
+        echo "warning: the heal fix for GlusterFS was not built, so a heal can undo recent writes; run on the node: sudo $heal_fix install"
 }
 
 has_group() {
@@ -199,12 +210,13 @@ check() {
     has_group || echo "change: add $user to the group pcctl"
     has_cgroup_option || echo "change: enable the memory cgroup"
     ! needs_reboot || echo "reboot: required"
+    warn_without_heal_fix
     ! grep -qsx ENABLED=yes /etc/ufw/ufw.conf || echo "ufw: enabled"
 }
 
 install_node() {
     : > $log
-    has_packages || install_packages
+    has_packages || { install_packages; warn_without_heal_fix; }
     has_running_agent || logged systemctl start personal-containers-agent
     has_group || logged usermod -aG pcctl "$user"
     has_cgroup_option || sed -i '1s/[[:space:]]*$/ cgroup_enable=memory/' $kernel_options
