@@ -69,6 +69,7 @@ public final class HealthMonitor implements AutoCloseable {
   private final NodeHealthPoller poller;
   private final RequestPathProber prober;
   private final Runnable wakeReconciler;
+  private final Duration refreshTimeout;
   private final List<HealthListener> listeners = new CopyOnWriteArrayList<>();
   private final HealRateTracker healRates = new HealRateTracker();
   private final LastKnownFacts lastKnown = new LastKnownFacts();
@@ -96,6 +97,22 @@ public final class HealthMonitor implements AutoCloseable {
       Function<NodeSpec, AgentSource<NodeHealth>> connector,
       IngressClient ingress,
       Runnable wakeReconciler) {
+    this(context, self, connector, ingress, wakeReconciler, REFRESH_TIME);
+  }
+
+  /**
+   * Creates a monitor with a custom timeout.
+   *
+   * @param refreshTimeout how long a status request waits for the agents, in real time
+   */
+  HealthMonitor(
+      ApiContext context,
+      NodeName self,
+      Function<NodeSpec, AgentSource<NodeHealth>> connector,
+      IngressClient ingress,
+      Runnable wakeReconciler,
+      Duration refreshTimeout) {
+    this.refreshTimeout = refreshTimeout;
     this.context = context;
     this.cluster = context.cluster();
     this.self = self;
@@ -325,7 +342,7 @@ public final class HealthMonitor implements AutoCloseable {
   private void poll(ClusterSnapshot snapshot) throws InterruptedException {
     Set<NodeName> awaited = new TreeSet<>(snapshot.input().statuses().keySet());
     awaited.addAll(snapshot.slow().keySet());
-    poller.poll(snapshot.input().spec().nodes(), awaited, REFRESH_TIME);
+    poller.poll(snapshot.input().spec().nodes(), awaited, refreshTimeout);
     refreshed = now();
   }
 

@@ -48,7 +48,12 @@ class HealthMonitorTest {
   private HealthMonitor newMonitor() {
     HealthMonitor created =
         new HealthMonitor(
-            context, PI1, node -> () -> read(node), new FakeIngressClient(), this::observe);
+            context,
+            PI1,
+            node -> () -> read(node),
+            new FakeIngressClient(),
+            this::observe,
+            Duration.ofMinutes(1));
     created.addListener((report, _) -> reports.add(report));
     return created;
   }
