@@ -2,10 +2,13 @@ package org.personalcontainers.agent.ingress;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.compose.TraefikLabels;
 
 /**
@@ -18,10 +21,32 @@ record RoutingSnapshot(
   private static final Set<String> STARTING_STATES =
       Set.of("assigned", "accepted", "preparing", "ready", "starting");
 
+  /** Half of what a response of the socket proxy can hold, which adds a few labels. */
+  static final int MAX_SERVICE_BYTES = 1 << 19;
+
   RoutingSnapshot {
-    services = exposed(services);
+    services = withinLimit(exposed(services));
     networks = networks.stream().filter(network -> text(network, "Scope").equals("swarm")).toList();
     tasks = tasksOf(services, tasks);
+  }
+
+  /** Omits the largest services, so that their labels cannot take the routes of all others away. */
+  private static List<ObjectNode> withinLimit(List<ObjectNode> services) {
+    Map<ObjectNode, Integer> sizes = new IdentityHashMap<>();
+    services.forEach(service -> sizes.put(service, DockerApiClient.bytes(service).length));
+    long total = 0;
+    for (ObjectNode service :
+        services.stream()
+            .sorted(
+                Comparator.comparingInt((ObjectNode it) -> sizes.getOrDefault(it, 0))
+                    .thenComparing(it -> text(it, "ID")))
+            .toList()) {
+      total += sizes.getOrDefault(service, 0);
+      if (total > MAX_SERVICE_BYTES) {
+        sizes.remove(service);
+      }
+    }
+    return services.stream().filter(sizes::containsKey).toList();
   }
 
   /** Ignores the order, which Docker does not keep. */

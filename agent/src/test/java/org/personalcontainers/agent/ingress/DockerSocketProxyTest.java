@@ -406,11 +406,11 @@ class DockerSocketProxyTest {
   }
 
   @Test
-  void rejectsOversizedResponse() throws IOException {
+  void omitsServicesThatDoNotFitIntoTheResponse() throws IOException {
     String service =
         service("\"traefik.enable\":\"true\",\"traefik.x\":\"" + "x".repeat(600_000) + "\"");
     docker.respondWith("/services", 200, "[" + service + "," + service + "]");
-    assertEquals(503, get("/services").status());
+    assertEquals("[]", get("/services").text());
   }
 
   private static String service(String labels) {
