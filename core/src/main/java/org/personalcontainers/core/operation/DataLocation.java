@@ -18,6 +18,17 @@ public sealed interface DataLocation {
 
   /** A Docker volume on one node's disk. */
   record Local(String name, NodeName node) implements DataLocation {
+    public Local {
+      if (!isValidName(name)) {
+        throw new IllegalArgumentException(name + " is not the name of a Docker volume");
+      }
+    }
+
+    /** This is Docker's rule. The agent uses the name as a part of a path. */
+    public static boolean isValidName(String name) {
+      return name.matches("[A-Za-z0-9][\\w.-]*");
+    }
+
     @Override
     public String description() {
       return "local volume " + name + " on " + node;

@@ -70,6 +70,7 @@ public record StackData(ClusterState state, StackRepository repository) {
           mount
               .location()
               .flatMap(VolumeLocation::node)
+              .filter(_ -> DataLocation.Local.isValidName(mount.volume()))
               .map(node -> new DataLocation.Local(mount.volume(), node));
       case SHARED -> mount.directory().flatMap(path -> directory(path.value()));
     };
