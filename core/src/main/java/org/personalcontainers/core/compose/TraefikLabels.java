@@ -1,5 +1,7 @@
 package org.personalcontainers.core.compose;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +27,9 @@ public final class TraefikLabels {
   private static final Pattern REFERENCE =
       Pattern.compile(
           "traefik\\.\\w+\\.\\w+\\.[^.]+(?:\\.chain|\\.errors)?\\.(service|middleware)s?");
+  private static final Pattern MIDDLEWARE =
+      Pattern.compile("(?i)traefik\\.http\\.middlewares\\.([^.]+)\\.([^.]+).*");
+  private static final int MAX_MIDDLEWARES = 40;
   private static final Pattern HOSTS = Pattern.compile("host(?:sni|header)?\\s*\\(([^()]*)\\)");
   private static final Pattern QUOTED = Pattern.compile("[`\"]([^`\"]++)[`\"]");
 
@@ -100,6 +105,44 @@ public final class TraefikLabels {
     return Stream.of(list.split(",", -1))
         .map(name -> name.strip().replaceFirst("@swarm$", ""))
         .filter(name -> !name.isEmpty());
+  }
+
+  /** Returns the reasons why only an admin's service can have these labels. */
+  public static Stream<String> privileges(Map<String, String> labels) {
+    return Stream.concat(
+        labels.entrySet().stream().flatMap(it -> privilege(it.getKey(), it.getValue()).stream()),
+        middlewareProblem(labels).stream());
+  }
+
+  /**
+   * Traefik builds a middleware again for each use, so chains of chains grow exponentially. A name
+   * that the service does not define could be a chain of another one.
+   */
+  private static Optional<String> middlewareProblem(Map<String, String> labels) {
+    Set<String> plain = new HashSet<>();
+    List<String> chained = new ArrayList<>();
+    List<String> used = new ArrayList<>();
+    Set<String> chains = new HashSet<>();
+    labels.forEach((label, value) -> {
+      Matcher middleware = MIDDLEWARE.matcher(label);
+      if (!middleware.matches()) {
+        if (lowerCase(label).matches("traefik\\..*\\.middlewares")) {
+          references(value).forEach(used::add);
+        }
+      } else if (middleware.group(2).equalsIgnoreCase("chain")) {
+        chains.add(lowerCase(middleware.group(1)));
+        references(value).forEach(chained::add);
+      } else {
+        plain.add(middleware.group(1));
+      }
+    });
+    plain.removeIf(name -> chains.contains(lowerCase(name)));
+    if (!plain.containsAll(chained)) {
+      return Optional.of("a Traefik chain can only have middlewares of its service, and no chain");
+    }
+    return Optional.of(
+            "the Traefik routers or chains name more than " + MAX_MIDDLEWARES + " middlewares")
+        .filter(_ -> Math.max(used.size(), chained.size()) > MAX_MIDDLEWARES);
   }
 
   /** Returns the reason if only an admin's stack can have this label. */

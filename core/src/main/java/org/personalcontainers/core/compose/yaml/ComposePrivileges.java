@@ -14,6 +14,7 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.MountOptions.Propagation;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
@@ -49,20 +50,6 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
               + "|ip_local_reserved_ports|ip_unprivileged_port_start|ping_group_range"
               + "|tcp_(syncookies|fin_timeout|keepalive_(time|intvl|probes)|[rw]mem))");
 
-  /** The other drivers make the Docker daemon connect to an address or socket of the host. */
-  private static final Set<String> SAFE_LOG_DRIVERS =
-      Set.of("json-file", "local", "journald", "none");
-
-  /**
-   * A template that only inserts a field or a text. Docker expands templates inside the daemon,
-   * which a loop could block or crash. The text has no character at which a list item is split.
-   */
-  private static final Pattern SIMPLE_TEMPLATE =
-      Pattern.compile(
-          "\\{\\{-? *(\\.[\\w.]+|(index +\\.[\\w.]+ +)?(\"[^\"\\\\=:]*\"|`[^`=:]*`)) *-?}}");
-
-  private static final int MAX_TEMPLATES = 50;
-
   /** The labels of all stacks must fit into one response of the socket proxy. */
   private static final int MAX_TRAEFIK_CHARACTERS = 32_000;
 
@@ -94,10 +81,8 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
       ComposeNode node = root.descendant("services", service.name().value()).orElseThrow();
       Stream.of(
               options(node),
-              templates(root, node, service),
-              service.metadata().deployLabels().entrySet().stream()
-                  .flatMap(
-                      label -> TraefikLabels.privilege(label.getKey(), label.getValue()).stream()),
+              DaemonPrivileges.of(root, node, service),
+              TraefikLabels.privileges(service.metadata().deployLabels()),
               dnsNames(root, node, service),
               service.resources().mounts().stream().flatMap(mount -> mount(root, mount)),
               StackNetworks.used(service).stream().flatMap(key -> network(root, key)),
@@ -107,6 +92,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
           .flatMap(settings -> settings)
           .forEach(setting -> found.add("service \"" + service.name() + "\": " + setting));
     }
+    DaemonPrivileges.of(rendered).forEach(found::add);
     return List.copyOf(found);
   }
 
@@ -184,30 +170,6 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
         .filter(_ -> !name.matches("[A-Za-z0-9-]+|" + stack + "_[\\w-]+"));
   }
 
-  private static Stream<String> templates(
-      ComposeNode root, ComposeNode node, ComposeService service) {
-    Stream<ComposeNode> volumes =
-        ComposeRenderer.volumes(service).stream()
-            .sorted()
-            .flatMap(key -> root.descendant("volumes", key.value()).stream());
-    return Stream.concat(
-            Stream.of("environment", "hostname", "volumes", "logging")
-                .flatMap(key -> node.child(key).stream()),
-            volumes)
-        .filter(setting -> !hasSimpleTemplates(setting))
-        .map(setting ->
-            "%s: a template can only insert a value, as {{.Task.Slot}} does, and at most %d times"
-                .formatted(setting.path().last(), MAX_TEMPLATES));
-  }
-
-  private static boolean hasSimpleTemplates(ComposeNode setting) {
-    return setting.texts().flatMap(text -> SIMPLE_TEMPLATE.matcher(text).results()).count()
-            <= MAX_TEMPLATES
-        && setting
-            .texts()
-            .noneMatch(text -> SIMPLE_TEMPLATE.matcher(text).replaceAll("x").contains("{{"));
-  }
-
   private static Stream<String> options(ComposeNode service) {
     List<String> found = new ArrayList<>();
     service
@@ -230,9 +192,6 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
     Stream.of(IngressSpec.LABEL.value(), PROMETHEUS_LABEL)
         .filter(ComposeLabels.of(service.child("labels"))::containsKey)
         .forEach(name -> found.add("labels: " + name + " marks a container that the agent trusts"));
-    text(service, "logging", "driver")
-        .filter(driver -> !SAFE_LOG_DRIVERS.contains(driver))
-        .ifPresent(driver -> found.add("logging: driver " + driver + " runs on the host"));
     if (service.child("credential_spec").isPresent()) {
       found.add("credential_spec: can name a file of the host, or a config of another stack");
     }
@@ -255,7 +214,16 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
                       "type " + ServiceMountParser.keyword(type) + " is not volume, bind or tmpfs")
                   .filter(_ -> type != ServiceMount.Ephemeral.Type.TMPFS);
         };
-    return problem.map(text -> "volumes: " + text).stream();
+    Optional<String> propagation =
+        mount
+            .options()
+            .propagation()
+            .filter(it -> it == Propagation.SHARED || it == Propagation.RSHARED)
+            .map(_ ->
+                "with shared propagation, the mounts below "
+                    + mount.target()
+                    + " appear on the node");
+    return problem.or(() -> propagation).map(text -> "volumes: " + text).stream();
   }
 
   /**
@@ -287,7 +255,11 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
       return Optional.of(key + " has a driver or driver_opts, which can mount any host path");
     }
     return volume.isExternal() || hasForeignName(volume)
-        ? Optional.of(key + " is external, or its name does not start with " + stack + "_")
+        ? Optional.of(
+            key
+                + " is external, or its name does not start with "
+                + stack
+                + "_ or has special characters")
         : Optional.empty();
   }
 
@@ -373,7 +345,10 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
   }
 
   private boolean hasForeignName(ComposeNode node) {
-    return text(node, "name").filter(name -> !name.startsWith(stack + "_")).isPresent();
+    // Docker checks the result of a template, and the agent never uses such a name.
+    return text(node, "name")
+        .filter(name -> !name.matches(Pattern.quote(stack + "_") + "[\\w.-]*(\\{\\{.*)?"))
+        .isPresent();
   }
 
   /** Returns every name that Docker may use for an external object. */

@@ -50,6 +50,15 @@ class ComposePrivilegesTest {
           environment: {A: "{{range 9999999999}}x{{end}}"} | | environment: a template
           volumes: [d:/s] | volumes: {d: {labels: {a: "{{.Task.ID}}{{range 9}}{{end}}"}}} | d: a template
           logging: {options: {tag: "{{pad .ID 999999999 9}}"}} | | logging: a template
+          logging: {options: {max-file: "9000000000000000000"}} | | option max-file
+          logging: {options: {mode: non-blocking, max-buffer-size: 900g}} | | option max-buffer-size
+          logging: {options: {cache-max-file: "9000000000000000000"}} | | option cache-max-file
+          ulimits: {rtprio: 99} | | ulimits: rtprio
+          oom_score_adj: -1000 | | oom_score_adj
+          volumes: ["/opt/docker/services/blog/d:/d:rshared"] | | shared propagation
+          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b,b", "traefik.http.middlewares.b.Chain.middlewares=c,c", "traefik.http.middlewares.c.compress=true"]} | | no chain
+          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=elsewhere"]} | | no chain
+          volumes: [d:/s] | volumes: {d: {name: blog_a/../vault_data}} | special characters
           credential_spec: {file: /etc/shadow} | | credential_spec
           init: true | networks: {default: {ipam: {config: [{subnet: 192.168.1.0/24}]}}} | default has ipam
           environment: ["{{`={{range 9}}{{end}}`}}"] | | environment: a template
@@ -107,17 +116,32 @@ class ComposePrivilegesTest {
           """
           volumes: [/opt/docker/services/blog/data/:/a, /b, d:/c] | volumes: {d: {}}
           tmpfs: [/tmp] |
+          volumes: [d:/s] | volumes: {d: {name: "blog_d-{{.Task.Slot}}"}}
           environment: {A: '{{.Task.Slot}}-{{ index .Service.Labels "a" }}{{"{{"}}', B: '{"a": {"b": 1}}'} |
           networks: [proxy_traefik, n] | networks: {proxy_traefik: {external: true}, n: {driver_opts: {encrypted: ""}}}
           sysctls: {net.core.somaxconn: 1024} |
           cap_drop: [ALL] |
           ports: ["8080:80"] |
-          logging: {driver: local} |
-          configs: [c] | configs: {c: {content: hello}}
+          logging: {driver: local, options: {max-size: 10m, max-file: 3, tag: "{{.Name}}"}} |
+          ulimits: {nofile: {soft: 1024, hard: 65536}, memlock: -1} |
+          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b@swarm", "traefik.http.middlewares.b.compress=true"]} |
+          configs: [c] | configs: {c: {content: "{{range 9}}{{end}}"}}
+          configs: [c] | configs: {c: {content: '{{ secret "a" }}{{env "B"}}{{.Node.ID}}', template_driver: golang}}
           secrets: [s] | secrets: {s: {environment: DIR}}
           """)
   void acceptsOrdinarySettings(String service, String topLevel) {
     assertEquals(List.of(), find(render(service, topLevel)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{{range 9999999999}}x{{end}}", "{{ secret \"a\" | js | js }}"})
+  void templateInConfigCanOnlyInsertValues(String content) {
+    String config = "configs: {c: {content: '%s', template_driver: golang}}".formatted(content);
+
+    List<String> found = find(render("configs: [c]", config));
+
+    assertEquals(1, found.size(), found.toString());
+    assertTrue(found.getFirst().startsWith("template_driver of blog_c"), found.toString());
   }
 
   /** If one of these keys becomes supported, ComposePrivileges must check it. */

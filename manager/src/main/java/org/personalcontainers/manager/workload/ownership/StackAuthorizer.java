@@ -30,6 +30,7 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
+import org.personalcontainers.core.compose.yaml.TaskSizeEstimate;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.HostPath;
@@ -71,6 +72,9 @@ public record StackAuthorizer(
     StackOwners owners,
     Optional<SortedMap<StackName, StackStatus>> observed) {
   private static final int MAX_PROBLEMS = 20;
+
+  /** For each owner: about 300 ordinary tasks, and a sixth of what an agent reads at once. */
+  private static final int MAX_TASK_BYTES = 1_000_000;
 
   public static StackAuthorizer of(ApiContext context, RequestContext request) {
     ClusterState state = context.state();
@@ -183,6 +187,7 @@ public record StackAuthorizer(
               + name
               + " --none");
     }
+    owner.ifPresent(user -> checkTaskSize(name, revision, current, user));
     List<StackRevision> earlier = earlierGrants(name, revision, owner);
     Stream<StackRevision> granted = Stream.concat(current.stream(), earlier.stream());
     reject(
@@ -192,6 +197,36 @@ public record StackAuthorizer(
             isAdmin() ? Stream.empty() : addedShares(name, revision, granted)),
         "use secrets that the stack's owner has set; if an admin deploys the stack with another secret, network, share or registry, it keeps that");
     return authorize(name, revision, owner);
+  }
+
+  /** Stopped stacks count too. An owner who is above the limit can make every other change. */
+  private void checkTaskSize(
+      StackName name, StackRevision revision, Optional<StackRevision> current, UserName owner) {
+    double bytes = taskBytes(revision);
+    if (bytes <= current.map(this::taskBytes).orElse(0.0)) {
+      return;
+    }
+    double total =
+        bytes
+            + state.stacks().keySet().stream()
+                .filter(other -> !other.equals(name) && owners.of(other).equals(Optional.of(owner)))
+                .flatMap(other -> current(other).stream())
+                .mapToDouble(this::taskBytes)
+                .sum();
+    if (total > MAX_TASK_BYTES) {
+      throw ApiException.forbidden(
+          "the definitions of all tasks of user %s would take %.0f kB in the swarm, and the limit is %d kB"
+              .formatted(owner, total / 1000, MAX_TASK_BYTES / 1000),
+          "use fewer replicas, move long values into configs, or have an admin run: pcctl stack owner "
+              + name
+              + " --none");
+    }
+  }
+
+  private double taskBytes(StackRevision revision) {
+    return RenderedServices.parse(revision.stack().compose())
+        .map(it -> TaskSizeEstimate.bytes(it.file(), state.spec().nodes().size()))
+        .orElse(0.0);
   }
 
   /** The checks for every revision of every stack. */

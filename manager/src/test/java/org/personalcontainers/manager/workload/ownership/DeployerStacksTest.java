@@ -106,6 +106,19 @@ class DeployerStacksTest {
   }
 
   @Test
+  void limitsTheSizeOfAllTasksOfAnOwner() throws InterruptedException {
+    String large = PLAIN + "    environment: {A: '" + "<".repeat(60_000) + "'}\n";
+
+    assertEquals(403, deploy(dora, "many", PLAIN + "    deploy: {replicas: 100000000}\n"));
+    assertEquals(403, deploy(dora, "copies", large + "    deploy: {replicas: 3}\n"));
+    assertDeploys(dora, "one", large);
+    assertDeploys(dora, "two", large);
+    assertEquals(403, deploy(dora, "three", large));
+    assertDeploys(dora, "small", PLAIN + "    deploy: {replicas: 10}\n");
+    assertDeploys(ROOT, "vault", large + "    deploy: {replicas: 3}\n");
+  }
+
+  @Test
   void ownedStackCannotOpenRawSockets() throws InterruptedException {
     assertDeploys(ROOT, "vault", PLAIN);
     assertDeploys(dora, "shop", PLAIN);
