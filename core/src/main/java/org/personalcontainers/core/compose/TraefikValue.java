@@ -22,6 +22,14 @@ public enum TraefikValue {
   /** With two slashes, the rest would be a host. */
   PATH("a path such as /health", "(?!//)(?![^/?]*:)[!-\\[\\]-~]*"),
   URL("an http or https URL", "https?://[!-~]+"),
+  /** It matches once, and its groups do not overlap, so a replacement cannot multiply a path. */
+  PATH_PATTERN(
+      "a regular expression that starts with ^/ and has no nested groups, and | only in a group",
+      "\\^(?=/|\\((?!\\?))(?:ATOM|\\((?:ATOM|\\|)*+\\))*+"
+          .replace("ATOM", "[^()|\\[\\\\\\p{Cc}]|\\\\[^Q]|\\[\\^?[\\w/.?#-]+]")),
+  REPLACEMENT(
+      "at most 200 characters that use each of $1 to $9 at most once",
+      "(?!.*\\$\\{?(\\d).*\\$\\{?\\1)(?:[ -#%-~]|\\$\\{?[1-9]){0,200}"),
   /** Traefik uses it only to match or to change a request or a response, never to connect. */
   TEXT("text without control characters", "[\\P{Cc}\\t\\r\\n]*");
 
@@ -62,13 +70,15 @@ public enum TraefikValue {
           NUMBER.of(MIDDLEWARE, "ratelimit\\.(average|burst)"),
           DURATION.of(MIDDLEWARE, "ratelimit\\.period"),
           URL.of(MIDDLEWARE, "forwardauth\\.address"),
+          PATH_PATTERN.of(MIDDLEWARE, "replacepathregex\\.regex"),
+          REPLACEMENT.of(MIDDLEWARE, "(replacepath|redirect)regex\\.replacement"),
           TEXT.of(
               MIDDLEWARE,
               """
               (basic|digest)auth\\.(users|realm|headerfield) | forwardauth\\.auth\\w+
               | (addprefix | buffering | circuitbreaker | compress | headers | inflightreq | retry
                 | ip(allow|white)list | ratelimit\\.sourcecriterion | redirect(regex|scheme)
-                | (replacepath|stripprefix)(regex)?)\\.OPTION
+                | replacepath | stripprefix(regex)?)\\.OPTION
               """));
 
   private final String expected;

@@ -68,6 +68,14 @@ class TraefikLabelsTest {
         "http.middlewares.a.ratelimit.redis.tls.ca=/run/key",
         "http.middlewares.a.errors.service=api@internal",
         "http.middlewares.a.chain.middlewares=b@file",
+        "http.middlewares.a.replacepathregex.replacement=$1${1}",
+        "http.middlewares.a.replacepathregex.replacement=$0$1",
+        "http.middlewares.a.redirectregex.replacement=$1$1",
+        "http.middlewares.a.replacepathregex.regex=.",
+        "http.middlewares.a.replacepathregex.regex=^/a|.",
+        "http.middlewares.a.replacepathregex.regex=^(?i)*.",
+        "http.middlewares.a.replacepathregex.regex=^/((.*))",
+        "http.middlewares.a.replacepathregex.regex=^/([)]?(.*))",
         "http.middlewares.a.plugin.b.c=d"
       })
   void refusesLabelThatReachesBeyondItsService(String label) {
@@ -83,6 +91,10 @@ class TraefikLabelsTest {
         "http.services.a.loadBalancer.sticky.cookie.name=b",
         "http.middlewares.a.headers.customRequestHeaders.X-Service=a@b",
         "http.middlewares.a.ratelimit.sourcecriterion.ipstrategy.depth=1",
+        "http.middlewares.a.replacepathregex.regex=^/\\.well-known/(card|cal)dav/([^/]+)$",
+        "http.middlewares.a.replacepathregex.replacement=/dav/$2/${1}",
+        "http.middlewares.a.redirectregex.regex=https://(.*)/.well-known/(?:card|cal)dav",
+        "http.middlewares.a.redirectregex.replacement=https://${1}/remote.php/dav",
         "http.middlewares.a.stripprefix.prefixes=/a"
       })
   void acceptsCommonLabel(String label) {

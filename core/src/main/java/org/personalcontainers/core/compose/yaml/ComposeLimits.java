@@ -30,7 +30,10 @@ final class ComposeLimits {
                 .mapToInt(key -> root.children(key).size())
                 .sum()
             + services.stream()
-                .flatMap(service -> LISTS.stream().flatMap(key -> service.child(key).stream()))
+                .flatMap(service ->
+                    Stream.concat(
+                        LISTS.stream().flatMap(key -> service.child(key).stream()),
+                        service.descendant("deploy", "labels").stream()))
                 .mapToInt(list -> list.items().size() + list.entries().size())
                 .sum();
     if (entries > MAX_ENTRIES) {
@@ -38,7 +41,7 @@ final class ComposeLimits {
           root,
           "the file has more than "
               + MAX_ENTRIES
-              + " services, mounts, ports, networks, configs and secrets in all",
+              + " services, mounts, ports, networks, configs, secrets and deploy labels in all",
           REMEDY);
       return false;
     }

@@ -92,6 +92,7 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
           .flatMap(settings -> settings)
           .forEach(setting -> found.add("service \"" + service.name() + "\": " + setting));
     }
+    DaemonPrivileges.ofObjects(root).forEach(found::add);
     DaemonPrivileges.of(rendered).forEach(found::add);
     return List.copyOf(found);
   }

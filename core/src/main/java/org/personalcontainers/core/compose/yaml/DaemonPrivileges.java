@@ -51,7 +51,25 @@ final class DaemonPrivileges {
 
   private static final int MAX_TEMPLATES = 50;
 
+  /** The daemon lists all objects of a kind in one response, and volumes outlive their stack. */
+  private static final int MAX_LABEL_CHARACTERS = 2_000;
+
   private DaemonPrivileges() {}
+
+  /** Checks the labels of the file's volumes, networks, configs and secrets. */
+  static Stream<String> ofObjects(ComposeNode root) {
+    return Stream.of("volumes", "networks", "configs", "secrets")
+        .flatMap(section -> root.children(section).stream())
+        .filter(object -> object.child("labels").filter(DaemonPrivileges::canBeLarge).isPresent())
+        .map(object ->
+            "the labels of %s have a template or more than %d characters"
+                .formatted(object.path().last(), MAX_LABEL_CHARACTERS));
+  }
+
+  private static boolean canBeLarge(ComposeNode labels) {
+    return labels.texts().anyMatch(text -> text.contains("{{"))
+        || labels.texts().mapToLong(String::length).sum() > MAX_LABEL_CHARACTERS;
+  }
 
   static Stream<String> of(ComposeNode root, ComposeNode node, ComposeService service) {
     List<String> found = new ArrayList<>(templates(root, node, service));

@@ -48,7 +48,6 @@ class ComposePrivilegesTest {
           volumes: [{type: bind, source: /, target: /s}] | | volumes: /
           volumes: ["/opt/docker/services/blog/{{.Service.Labels.up}}:/s"] | | .Service
           environment: {A: "{{range 9999999999}}x{{end}}"} | | environment: a template
-          volumes: [d:/s] | volumes: {d: {labels: {a: "{{.Task.ID}}{{range 9}}{{end}}"}}} | d: a template
           logging: {options: {tag: "{{pad .ID 999999999 9}}"}} | | logging: a template
           logging: {options: {max-file: "9000000000000000000"}} | | option max-file
           logging: {options: {mode: non-blocking, max-buffer-size: 900g}} | | option max-buffer-size
@@ -58,6 +57,7 @@ class ComposePrivilegesTest {
           volumes: ["/opt/docker/services/blog/d:/d:rshared"] | | shared propagation
           deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b,b", "traefik.http.middlewares.b.Chain.middlewares=c,c", "traefik.http.middlewares.c.compress=true"]} | | no chain
           deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=elsewhere"]} | | no chain
+          deploy: {labels: ["traefik.http.middlewares.a.replacepathregex.replacement=$$1$$1"]} | | at most once
           volumes: [d:/s] | volumes: {d: {name: blog_a/../vault_data}} | special characters
           credential_spec: {file: /etc/shadow} | | credential_spec
           init: true | networks: {default: {ipam: {config: [{subnet: 192.168.1.0/24}]}}} | default has ipam
@@ -123,6 +123,7 @@ class ComposePrivilegesTest {
           cap_drop: [ALL] |
           ports: ["8080:80"] |
           logging: {driver: local, options: {max-size: 10m, max-file: 3, tag: "{{.Name}}"}} |
+          deploy: {labels: ["traefik.http.middlewares.a.replacepathregex.replacement=/$$2/$${1}"]} |
           ulimits: {nofile: {soft: 1024, hard: 65536}, memlock: -1} |
           deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b@swarm", "traefik.http.middlewares.b.compress=true"]} |
           configs: [c] | configs: {c: {content: "{{range 9}}{{end}}"}}
@@ -142,6 +143,15 @@ class ComposePrivilegesTest {
 
     assertEquals(1, found.size(), found.toString());
     assertTrue(found.getFirst().startsWith("template_driver of blog_c"), found.toString());
+  }
+
+  @Test
+  void labelsOfVolumeAreSmall() {
+    for (String value : List.of("{{.Service.Labels}}", "a".repeat(2_001))) {
+      assertEquals(
+          List.of("the labels of d have a template or more than 2000 characters"),
+          find(render("volumes: [d:/s]", "volumes: {d: {labels: {a: '" + value + "'}}}")));
+    }
   }
 
   /** If one of these keys becomes supported, ComposePrivileges must check it. */
