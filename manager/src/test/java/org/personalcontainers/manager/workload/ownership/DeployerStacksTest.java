@@ -256,7 +256,7 @@ class DeployerStacksTest {
           traefik.http.services.a.loadbalancer.server.port: '80' | traefik.http.Services.a.loadbalancer.server.port: '80'
           traefik.http.services.a.loadbalancer.server.port: '80' | traefik.http.routers.b.service: a@swarm
           traefik.http.services.a.loadbalancer.server.port: '80' | traefik.http.middlewares.b.errors.service: a
-          traefik.http.middlewares.a.compress: 'true' | traefik.http.middlewares.b.chain.middlewares: 'c, a'
+          traefik.http.middlewares.b.chain.middlewares: 'c, a' | traefik.http.middlewares.a.compress: 'true'
           traefik.http.routers.a.middlewares: missing | traefik.http.middlewares.missing.compress: 'true'
           traefik.http.routers.shop-web.tls: 'true' | traefik.http.services.b.loadbalancer.server.port: '80'
           """)
