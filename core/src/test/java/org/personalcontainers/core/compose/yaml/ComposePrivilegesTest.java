@@ -49,15 +49,7 @@ class ComposePrivilegesTest {
           volumes: ["/opt/docker/services/blog/{{.Service.Labels.up}}:/s"] | | .Service
           environment: {A: "{{range 9999999999}}x{{end}}"} | | environment: a template
           logging: {options: {tag: "{{pad .ID 999999999 9}}"}} | | logging: a template
-          logging: {options: {max-file: "9000000000000000000"}} | | option max-file
-          logging: {options: {mode: non-blocking, max-buffer-size: 900g}} | | option max-buffer-size
-          logging: {options: {cache-max-file: "9000000000000000000"}} | | option cache-max-file
-          ulimits: {rtprio: 99} | | ulimits: rtprio
-          oom_score_adj: -1000 | | oom_score_adj
           volumes: ["/opt/docker/services/blog/d:/d:rshared"] | | shared propagation
-          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b,b", "traefik.http.middlewares.b.Chain.middlewares=c,c", "traefik.http.middlewares.c.compress=true"]} | | no chain
-          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=elsewhere"]} | | no chain
-          deploy: {labels: ["traefik.http.middlewares.a.replacepathregex.replacement=$$1$$1"]} | | at most once
           volumes: [d:/s] | volumes: {d: {name: blog_a/../vault_data}} | special characters
           credential_spec: {file: /etc/shadow} | | credential_spec
           init: true | networks: {default: {ipam: {config: [{subnet: 192.168.1.0/24}]}}} | default has ipam
@@ -143,6 +135,24 @@ class ComposePrivilegesTest {
 
     assertEquals(1, found.size(), found.toString());
     assertTrue(found.getFirst().startsWith("template_driver of blog_c"), found.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          logging: {options: {max-file: "9000000000000000000"}} | option max-file
+          logging: {options: {mode: non-blocking, max-buffer-size: 900g}} | option max-buffer-size
+          logging: {options: {cache-max-file: "9000000000000000000"}} | option cache-max-file
+          ulimits: {rtprio: 99} | ulimits: rtprio
+          oom_score_adj: -1000 | oom_score_adj
+          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b,b", "traefik.http.middlewares.b.Chain.middlewares=c,c", "traefik.http.middlewares.c.compress=true"]} | no chain
+          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=elsewhere"]} | no chain
+          deploy: {labels: ["traefik.http.middlewares.a.replacepathregex.replacement=$$1$$1"]} | at most once
+          """)
+  void refusesSettingThatCanStopDockerOrTheIngress(String service, String expected) {
+    namesServiceAndPrivilegedSetting(service, "", expected);
   }
 
   @Test
