@@ -32,7 +32,7 @@ record RoutingSnapshot(
 
   /** Omits the largest services, so that their labels cannot take the routes of all others away. */
   private static List<ObjectNode> withinLimit(List<ObjectNode> services) {
-    Map<ObjectNode, Integer> sizes = new IdentityHashMap<>();
+    IdentityHashMap<ObjectNode, Integer> sizes = new IdentityHashMap<>();
     services.forEach(service -> sizes.put(service, DockerApiClient.bytes(service).length));
     long total = 0;
     for (ObjectNode service :
