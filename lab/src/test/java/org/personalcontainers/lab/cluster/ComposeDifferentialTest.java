@@ -105,7 +105,8 @@ class ComposeDifferentialTest {
               + Files.readString(directory.resolve(i + ".err"));
       assertTrue(!read.isEmpty(), context);
       SortedSet<String> expected = expected(file.model());
-      assertEquals(expected, actual(tree(new Yaml().compose(new StringReader(read)))), context);
+      SortedSet<String> actual = actual(tree(new Yaml().compose(new StringReader(read))));
+      assertEquals(withoutLeadingNewlines(expected), withoutLeadingNewlines(actual), context);
       expected.stream()
           .map(it -> it.split(" ", 2)[0])
           .distinct()
@@ -125,6 +126,11 @@ class ComposeDifferentialTest {
             "configs")) {
       assertTrue(coverage.getOrDefault(setting, 0) > 100, coverage.toString());
     }
+  }
+
+  /** Docker reads a line break at the start of a text, but does not print it. */
+  private static List<String> withoutLeadingNewlines(Set<String> facts) {
+    return facts.stream().map(it -> it.replaceAll(" \n+", " ")).distinct().sorted().toList();
   }
 
   /** Takes the path of a deployment: parse, render, authorize, and print on the agent. */
@@ -198,7 +204,7 @@ class ComposeDifferentialTest {
         .metadata()
         .deployLabels()
         .forEach((key, value) -> facts.add("deploy " + key + " is " + value));
-    Map<String, String> sysctls = new TreeMap<>();
+    Map<String, String> sysctls = new TreeMap<>(Map.of("net.ipv4.tcp_keepalive_time", "60"));
     texts(tree.at("sysctls"))
         .forEach(
             it -> sysctls.put(it.split("=", 2)[0], it.contains("=") ? it.split("=", 2)[1] : ""));
@@ -206,6 +212,8 @@ class ComposeDifferentialTest {
       mapping.entries().forEach(it -> sysctls.put(it.key(), ((YamlNode.Scalar) it.value()).text()));
     }
     sysctls.forEach((key, value) -> facts.add("sysctls " + key + " is " + value));
+    // A label without a name is not printed.
+    facts.removeIf(fact -> fact.startsWith("labels  is ") || fact.startsWith("deploy  is "));
     return facts;
   }
 

@@ -62,7 +62,10 @@ class DockerStackDeployCommandTest {
     assertEquals(
         new DaemonResult.Done(), deploy(new CommandRunner.Exited(0, "Creating ...", warning)));
     assertEquals(
-        List.of(STACK.compose() + "    cap_drop:\n      - NET_RAW\n    deploy: {}\n"), inputs);
+        List.of(
+            STACK.compose()
+                + "    sysctls:\n      net.ipv4.tcp_keepalive_time: \"60\"\n    cap_drop:\n      - NET_RAW\n    deploy: {}\n"),
+        inputs);
     assertFalse(commands.toString().contains("hunter2"), commands.toString());
     assertEquals("blog", commands.getFirst().getLast());
   }

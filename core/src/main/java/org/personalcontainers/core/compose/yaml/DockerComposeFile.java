@@ -53,7 +53,7 @@ public final class DockerComposeFile {
     keys.put("volumes", list(service.resources().mounts().stream().map(DockerComposeFile::mount)));
     keys.put("ports", list(service.resources().ports().stream().map(DockerComposeFile::port)));
     keys.put("networks", networks(node, service));
-    keys.put("sysctls", texts(ComposeLabels.of(node.child("sysctls"))));
+    keys.put("sysctls", texts(sysctls(file, node, service)));
     keys.put("labels", texts(service.metadata().labels()));
     for (String section : List.of("configs", "secrets")) {
       keys.put(section, list(node.itemsAt(section).stream().map(DockerComposeFile::grant)));
@@ -72,6 +72,23 @@ public final class DockerComposeFile {
   }
 
   /**
+   * A virtual IP forgets a connection that is idle for 15 minutes, and Linux sends the first
+   * keepalive only after two hours. The host's network has its own settings.
+   */
+  private static Map<String, String> sysctls(
+      ComposeFile file, ComposeNode node, ComposeService service) {
+    Map<String, String> sysctls = ComposeLabels.of(node.child("sysctls"));
+    if (!isOnHostNetwork(file, service)) {
+      sysctls.putIfAbsent("net.ipv4.tcp_keepalive_time", "60");
+    }
+    return sysctls;
+  }
+
+  private static boolean isOnHostNetwork(ComposeFile file, ComposeService service) {
+    return NetworkAttachments.sharedNetworks(file, service).contains("host");
+  }
+
+  /**
    * With NET_RAW, a container can spoof ARP and read the traffic of the others on its node. It
    * stays only where an admin has granted it, or control of the network.
    */
@@ -79,7 +96,7 @@ public final class DockerComposeFile {
       ComposeFile file, ComposeService service, Set<Capability> added) {
     return !Collections.disjoint(
             added, Set.of(Capability.ALL, Capability.NET_ADMIN, Capability.NET_RAW))
-        || NetworkAttachments.sharedNetworks(file, service).contains("host");
+        || isOnHostNetwork(file, service);
   }
 
   private static Set<Capability> capabilities(ComposeNode service, String key) {
@@ -190,6 +207,8 @@ public final class DockerComposeFile {
   private static YamlNode texts(Map<String, String> values) {
     Map<String, YamlNode> keys = new LinkedHashMap<>();
     values.forEach((key, value) -> keys.put(key, text(value)));
+    // In a mapping, Docker rejects the empty name that it accepts in a list.
+    keys.remove("");
     return mapping(keys);
   }
 

@@ -54,6 +54,7 @@ class DockerComposeFileTest {
               back: {}
             sysctls:
               net.core.somaxconn: "2"
+              net.ipv4.tcp_keepalive_time: "60"
             cap_drop:
               - CHOWN
               - NET_RAW
