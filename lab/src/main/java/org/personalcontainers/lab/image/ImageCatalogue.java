@@ -33,14 +33,18 @@ record ImageCatalogue(List<ImageRecipe> recipes, List<UnavailableImage> unavaila
         || findUnavailable(repository).isPresent();
   }
 
-  /** Finds a recipe by name. The tag is optional, because each image has one version. */
+  /** Finds a recipe by name. Without a tag, it is the first one of that repository. */
   ImageRecipe recipe(String name) {
     findUnavailable(repository(name))
         .ifPresent(image -> {
           throw new LabException.InvalidRequestException(
               "cannot build image " + name + ": " + image.reason());
         });
-    ImageRecipe recipe = ofRepository(name);
+    ImageRecipe recipe =
+        recipes.stream()
+            .filter(it -> it.name().toString().equals(name))
+            .findFirst()
+            .orElseGet(() -> ofRepository(name));
     if (name.contains(":") && !recipe.name().toString().equals(name)) {
       throw new LabException.InvalidRequestException(
           "cannot build image " + name + ": the lab has a recipe only for " + recipe.name());

@@ -46,7 +46,7 @@ record ImageConfiguration(ImageRecipe recipe, CpuArchitecture architecture, Sha2
   private static void addContainerConfig(ObjectNode config, ContainerDefaults defaults) {
     defaults.entrypoint().forEach(config.putArray("Entrypoint")::add);
     defaults.command().forEach(config.putArray("Cmd")::add);
-    config.putArray("Env").add(PATH);
+    defaults.environment().forEach(config.putArray("Env").add(PATH)::add);
     defaults.ports().forEach(config.putObject("ExposedPorts")::putObject);
     defaults.volumes().forEach(config.putObject("Volumes")::putObject);
     config.put("User", defaults.user()).put("WorkingDir", defaults.directory());

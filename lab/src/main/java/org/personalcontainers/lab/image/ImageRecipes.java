@@ -27,7 +27,9 @@ final class ImageRecipes {
           nameServer(),
           registry(),
           httpd(),
-          postgres(),
+          postgres("17", "/var/lib/postgresql/data", "/var/lib/postgresql/data"),
+          // Version 17 with the directories of upstream's images from version 18 on.
+          postgres("18-layout", "/var/lib/postgresql", "/var/lib/postgresql/18/docker"),
           sqlite(),
           mariadb(),
           restServer(),
@@ -231,7 +233,7 @@ final class ImageRecipes {
   }
 
   /** Only the programs and modules that a plain database, Miniflux and the drills need. */
-  private static ImageRecipe postgres() {
+  private static ImageRecipe postgres(String tag, String volume, String dataDirectory) {
     String home = "/usr/lib/postgresql/17/";
     Stream<FileCopy> server =
         Stream.of(
@@ -248,7 +250,7 @@ final class ImageRecipes {
         Stream.of("psql", "pg_dump", "pg_dumpall", "pg_isready", "pgbench")
             .map(name -> new FileCopy(home + "bin/" + name, "/usr/local/bin/" + name));
     return new ImageRecipe(
-        ImageName.of("postgres:17"),
+        ImageName.of("postgres:" + tag),
         List.of(
             new ImagePart.Busybox(),
             user("postgres", 999, 999),
@@ -259,7 +261,8 @@ final class ImageRecipes {
         ContainerDefaults.withEntrypoint("/entrypoint.sh")
             .command("postgres")
             .ports("5432/tcp")
-            .volumes("/var/lib/postgresql/data"));
+            .environment("PGDATA=" + dataDirectory)
+            .volumes(volume));
   }
 
   private static ImageRecipe mariadb() {

@@ -7,11 +7,18 @@ shift
 mkdir -p /var/lib/mysql /run/mysqld
 chown mysql /var/lib/mysql /run/mysqld
 if [ ! -d /var/lib/mysql/mysql ]; then
-  password=${MARIADB_ROOT_PASSWORD:-$(cat "$MARIADB_ROOT_PASSWORD_FILE")}
+  # Each variable can start with MYSQL_ instead, and can come from the file in NAME_FILE.
+  for name in ROOT_PASSWORD USER PASSWORD DATABASE; do
+    file='' value=''
+    eval "file=\${MARIADB_${name}_FILE:-\$MYSQL_${name}_FILE} value=\${MARIADB_$name:-\$MYSQL_$name}"
+    [ -z "$file" ] || value=$(cat "$file")
+    export "MARIADB_$name=$value"
+  done
+  password=${MARIADB_ROOT_PASSWORD:-$(od -An -N16 -tx1 /dev/urandom | tr -d ' ')}
   grant=
   if [ -n "$MARIADB_USER" ]; then
     grant="grant all on ${MARIADB_DATABASE:-app}.* to $MARIADB_USER@'%'"
-    grant="$grant identified by '${MARIADB_PASSWORD:-$(cat "$MARIADB_PASSWORD_FILE")}';"
+    grant="$grant identified by '$MARIADB_PASSWORD';"
   fi
   mariadb-install-db --force --user=mysql --datadir=/var/lib/mysql --skip-test-db --skip-name-resolve \
     --auth-root-authentication-method=normal --innodb-log-file-size=8M "$@" >/dev/null

@@ -49,9 +49,9 @@ class ImageCatalogueTest {
   }
 
   @Test
-  void hasOneRecipePerRepository() {
+  void hasOneRecipePerName() {
     List<String> all =
-        CATALOGUE.recipes().stream().map(recipe -> recipe.name().repository()).toList();
+        CATALOGUE.recipes().stream().map(recipe -> recipe.name().toString()).toList();
     assertEquals(all.stream().distinct().toList(), all);
   }
 
