@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  ./pcctl lab up",
       "  ./pcctl lab up --demo",
-      "  ./pcctl lab up --docker 28",
+      "  ./pcctl lab up --docker 29",
       "  ./pcctl lab up --vm pi3 --memory 1G",
       "  ./pcctl lab up --arch arm64",
       "  ./pcctl lab up --bare --nodes 5 --plain-host mallory --lab second"
@@ -86,7 +86,7 @@ public final class LabUpCommand implements Callable<Integer> {
   @Option(
       names = "--docker",
       paramLabel = "VERSION",
-      description = "Docker Engine of new nodes: 26 or 28 (default: the last choice, or 26).")
+      description = "Docker Engine of new nodes: 26, 28 or 29 (default: the last choice, or 26).")
   private Optional<String> docker = Optional.empty();
 
   @Option(

@@ -7,7 +7,9 @@ public enum LabDockerVersion {
   /** Debian 13's version. */
   V26,
   /** Debian 14's version, installed by docker-28.sh. */
-  V28;
+  V28,
+  /** The daemon of Docker's own packages, built by docker-29.sh. */
+  V29;
 
   public static LabDockerVersion parse(String number) {
     return Arrays.stream(values())
@@ -15,7 +17,7 @@ public enum LabDockerVersion {
         .findFirst()
         .orElseThrow(() ->
             new LabException.InvalidRequestException(
-                "the lab does not have Docker " + number + "; choose 26 or 28"));
+                "the lab does not have Docker " + number + "; choose 26, 28 or 29"));
   }
 
   @Override

@@ -69,8 +69,14 @@ final class NodeImage {
     Path base =
         switch (docker) {
           case V26 -> plain();
-          case V28 ->
-              derive(plain(), recipe.docker28Hash(), "Docker 28", this::installDocker28, progress);
+          case V28 -> withDocker28(progress);
+          case V29 ->
+              derive(
+                  withDocker28(progress),
+                  recipe.docker29Hash(),
+                  "Docker 29",
+                  this::installDocker29,
+                  progress);
         };
     if (vm) {
       base = derive(base, recipe.vmHash(), "the kernel", this::installKernel, progress);
@@ -102,10 +108,19 @@ final class NodeImage {
     return disks.markUsed(disk, Instant.now());
   }
 
+  private Path withDocker28(ProgressReporter progress) {
+    return derive(plain(), recipe.docker28Hash(), "Docker 28", this::installDocker28, progress);
+  }
+
+  private void installDocker29(Path tree) {
+    HostPrerequisites.ensureInstalled("go", "golang-go");
+    runScript(recipe.docker29Script(), tree.toString());
+  }
+
   private void installDocker28(Path tree) {
     if (!isNative()) {
       throw new LabException.InvalidRequestException(
-          "Docker 28 is available only for the host's architecture; use --docker 26");
+          "Docker 28 and 29 are available only for the host's architecture; use --docker 26");
     }
     runScript(recipe.docker28Script(), tree.toString(), DebianMirror.ofHost());
   }

@@ -14,12 +14,17 @@ import java.util.Objects;
 
 /** The inputs of the node image, identified by their hash. */
 record NodeImageRecipe(
-    String buildScript, String initScript, String docker28Script, String vmScript) {
+    String buildScript,
+    String initScript,
+    String docker28Script,
+    String docker29Script,
+    String vmScript) {
   static NodeImageRecipe current() {
     return new NodeImageRecipe(
         resource("build-tree.sh"),
         resource("lab-init"),
         resource("docker-28.sh"),
+        resource("docker-29.sh"),
         resource("vm-tree.sh"));
   }
 
@@ -40,6 +45,10 @@ record NodeImageRecipe(
   /** Returns the hash of the inputs of the system disk with Docker 28. */
   String docker28Hash() {
     return hashOfTexts(List.of(hash(), docker28Script));
+  }
+
+  String docker29Hash() {
+    return hashOfTexts(List.of(docker28Hash(), docker29Script));
   }
 
   /** Returns the hash of the inputs of a VM's system disk. */
