@@ -1,6 +1,7 @@
 package org.personalcontainers.manager.monitoring.health;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,6 +15,7 @@ import org.personalcontainers.core.health.MachineHealth.Disk;
 import org.personalcontainers.core.health.MachineHealth.Space;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 
@@ -24,6 +26,9 @@ final class DiskHealthCheck implements HealthCheck {
 
   /** The default of Gluster's storage.reserve. It applies to the free space that root sees. */
   private static final int BRICK_RESERVE_PERCENT = 1;
+
+  private static final String NEVER_DELETE =
+      "Never delete files in a brick directory, in Docker's directories or in /var/lib/personal-containers*.";
 
   private static final int FILLING_PERCENT = 90;
 
@@ -71,8 +76,8 @@ final class DiskHealthCheck implements HealthCheck {
           disk -> !disk.readOnly() && usedInodePercent(disk) >= inodeLimit,
           this::describeInodes,
           disk ->
-              "Delete small files that you do not need. To find them, run on %s: du --inodes -xd3 %s | sort -n | tail"
-                  .formatted(node, disk.mountPoint()));
+              "Delete small files that you do not need. %s To find them, run on %s: du --inodes -xd3 %s | sort -n | tail"
+                  .formatted(NEVER_DELETE, node, disk.mountPoint()));
     }
 
     /** Adds one finding for all affected disks of the node. */
@@ -210,14 +215,28 @@ final class DiskHealthCheck implements HealthCheck {
           .flatMap(name -> Optional.ofNullable(volumes.get(name)).stream())
           .forEach(volume ->
               steps.add(
-                  "Delete files from %s%s."
-                      .formatted(
-                          volume.mount(),
-                          isGluster(volume.name()) ? ", never from the brick" : "")));
+                  volume.name().equals(BlockVolumeName.STORE)
+                      ? freeBlockStore()
+                      : "Delete your apps' unneeded files below %s, except in %1$s/private."
+                          .formatted(volume.mount())));
       steps.add(
-          "To see what uses the space, run on %s: du -xhd3 %s | sort -h | tail"
-              .formatted(node, disk.mountPoint()));
+          "%s To see what uses the space, run on %s: du -xhd3 %s | sort -h | tail"
+              .formatted(NEVER_DELETE, node, disk.mountPoint()));
       return String.join(" ", steps);
+    }
+
+    private String freeBlockStore() {
+      String largest =
+          input.cluster().statuses().values().stream()
+              .flatMap(status -> status.blocks().stream())
+              .flatMap(blocks -> blocks.devices().entrySet().stream())
+              .sorted(Comparator.comparingLong(it -> -it.getValue().sizeBytes()))
+              .limit(3)
+              .map(it ->
+                  "%s (%s)".formatted(it.getKey(), ByteSizes.format(it.getValue().sizeBytes())))
+              .collect(Collectors.joining(", "));
+      return (largest.isEmpty() ? "" : "The largest block volumes in use are " + largest + ". ")
+          + "List all volumes with \"pcctl volume ls\", and delete one that no stack uses with \"pcctl volume rm NAME\".";
     }
   }
 
