@@ -259,6 +259,7 @@ public record ServiceFieldDiff(Version before, Version after) {
                       ? secrets
                       : undeclared)
                   .put(name, value.reveal()));
+      undeclared.keySet().removeIf(name -> name.value().matches("(.*_)?(DOMAIN|HOSTNAME)|TZ"));
       for (StackSetting setting : ComposeYaml.settings(text, values)) {
         undeclared.remove(setting.name());
         if (setting.isSecret() || setting.kind() == StackSetting.Kind.LOGIN) {
@@ -308,13 +309,14 @@ public record ServiceFieldDiff(Version before, Version after) {
 
     /**
      * A short value counts only where the file uses the variable, so "1" hides no replica count.
+     * The same holds for an image, which can have the name of a weak password.
      */
     private boolean containsVariable(
         Map<VariableName, String> variables, ServiceName service, String field, String value) {
       return variables.entrySet().stream()
           .filter(variable -> !variable.getValue().isEmpty() && value.contains(variable.getValue()))
           .anyMatch(variable ->
-              variable.getValue().length() >= DISTINCTIVE_LENGTH
+              (variable.getValue().length() >= DISTINCTIVE_LENGTH && !field.equals("image"))
                   || words(service, field).contains(variable.getKey().value()));
     }
 
