@@ -163,6 +163,35 @@ function Notes({ stack }: { stack: string }) {
   return notes ? <p class="prose">{printable(notes)}</p> : null;
 }
 
+/** Returns an operation, and follows its progress. */
+const useOperation = (operation: string | undefined) =>
+  useQuery(
+    async () =>
+      operation
+        ? data(api.GET("/v1/operations/{operation}", { params: { path: { operation } } }))
+        : undefined,
+    refresh.onStatus,
+    [operation],
+  ).value;
+
+/** Work that comes before a deployment. The old version runs meanwhile. */
+const Preparation = (props: {
+  operation: Schemas["OperationList.Item"];
+  running: string;
+  failed: string;
+}) => {
+  const { state, message, progress } = props.operation;
+  return (
+    <Notice
+      tone={state === "running" ? "info" : "bad"}
+      title={state === "running" ? props.running : props.failed}
+    >
+      {progress && <p class="prose">{sentence(printable(progress.phase))}</p>}
+      <p class="prose">{printable(message ?? "The cluster continues if you close this dialog.")}</p>
+    </Notice>
+  );
+};
+
 /** Follows a deployment until the leader reports the result of its health check. */
 function DeployProgress({ result }: { result: StackResult }) {
   const stack = stacks.value?.stacks.find(({ name }) => name === result.stack);
@@ -172,27 +201,22 @@ function DeployProgress({ result }: { result: StackResult }) {
   const failed = isCurrent && (gate?.status === "failed" || stack.state === "rolled-back");
   const done =
     isCurrent && gate?.status !== "pending" && ["running", "completed", "modified"].includes(stack.state);
-  const backup = useQuery(
-    async () =>
-      result.backup &&
-      data(api.GET("/v1/operations/{operation}", { params: { path: { operation: result.backup } } })),
-    refresh.onEvent,
-  ).value;
+  const pull = useOperation(result.pull);
+  const backup = useOperation(result.backup ?? pull?.next);
   return (
     <>
-      {backup && backup.state !== "succeeded" ? (
-        <Notice
-          tone={backup.state === "running" ? "info" : "bad"}
-          title={
-            backup.state === "running"
-              ? "Backing up the data first…"
-              : "The backup before the update has failed."
-          }
-        >
-          <p class="prose">
-            {printable(backup.message ?? "The cluster continues if you close this dialog.")}
-          </p>
-        </Notice>
+      {pull && pull.state !== "succeeded" ? (
+        <Preparation
+          operation={pull}
+          running="Pulling the new images first…"
+          failed="The update has not begun."
+        />
+      ) : backup && backup.state !== "succeeded" ? (
+        <Preparation
+          operation={backup}
+          running="Backing up the data first…"
+          failed="The backup before the update has failed."
+        />
       ) : rollback ? (
         <Notice tone="bad" title={`The update failed and was rolled back to revision ${rollback.to}.`}>
           <HealthProblems problems={rollback.problems} />

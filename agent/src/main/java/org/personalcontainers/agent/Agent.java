@@ -21,6 +21,7 @@ import org.personalcontainers.agent.docker.DockerEngine;
 import org.personalcontainers.agent.docker.DockerEventWatcher;
 import org.personalcontainers.agent.docker.UnregisteredTaskRestarter;
 import org.personalcontainers.agent.docker.registry.ImagePuller;
+import org.personalcontainers.agent.docker.stack.AnonymousVolumeClient;
 import org.personalcontainers.agent.doctor.DiagnosticsEndpoint;
 import org.personalcontainers.agent.doctor.LinkSpeedEndpoints;
 import org.personalcontainers.agent.doctor.SupportFilesEndpoint;
@@ -384,7 +385,7 @@ public final class Agent implements AutoCloseable {
   }
 
   /** Each probe returns within a second, and does slow work in the background. */
-  private AgentRoute healthRoute() {
+  private AgentRoute healthRoute(AnonymousVolumeClient anonymous) {
     MachineProbe machine =
         new MachineProbe(
             paths.root(), host::brickRoots, new ProcessCommandRunner(List.of()), System::nanoTime);
@@ -404,7 +405,8 @@ public final class Agent implements AutoCloseable {
                 machine.get(),
                 networkMonitor.get(),
                 storage.get(),
-                manager.get()));
+                manager.get(),
+                anonymous.latest()));
   }
 
   private AgentRouter createRouter(AgentAuthorizer authorizer, ManagerUnit manager) {
@@ -412,13 +414,15 @@ public final class Agent implements AutoCloseable {
     CommandRunner runner = new ProcessCommandRunner(List.of());
     ExecEndpoint exec = new ExecEndpoint(socket);
     DockerEndpoints swarm = new DockerEndpoints(socket, largeResponseLock);
+    AnonymousVolumeClient anonymous = new AnonymousVolumeClient(socket, paths.root());
     FenceCheckFilter fenced = new FenceCheckFilter(fenceStore);
     return new AgentRouter(authorizer)
         .add(
             Permission.OBSERVE,
             AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
             observationRoute(authorizer),
-            healthRoute(),
+            healthRoute(anonymous),
+            AgentRoute.of(AgentEndpoints.LIST_ANONYMOUS_VOLUMES, _ -> anonymous.list()),
             usage.route(),
             new LogEndpoint(socket, largeResponseLock).route(),
             AgentRoute.of(AgentEndpoints.LIST_STACK_TASKS, swarm::stackTasks),
@@ -438,11 +442,10 @@ public final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.SEND_EXEC_INPUT, exec::input),
             AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
             AgentRoute.of(AgentEndpoints.PULL_IMAGES, (_, request) -> pull(request)),
+            AgentRoute.of(AgentEndpoints.RENAME_ANONYMOUS_VOLUME, (_, it) -> anonymous.rename(it)),
             AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
             AgentRoute.of(AgentEndpoints.PROBE_INGRESS, swarm::probeIngress),
-            AgentRoute.of(
-                AgentEndpoints.CHECK_VIP,
-                (_, config) -> new ProbeResponse.Address(host.vipProblem(config))),
+            checkVipRoute(),
             uploads.route(),
             AgentRoute.of(AgentEndpoints.ADVANCE_JOB, (_, request) -> swarm.advance(request)),
             AgentRoute.of(
@@ -475,6 +478,12 @@ public final class Agent implements AutoCloseable {
             AgentRoute.of(AgentEndpoints.CLAIM, (_, request) -> joinService.claim(request)),
             AgentRoute.of(
                 AgentEndpoints.ADMIT, (_, admission) -> joinService.local().admit(admission)));
+  }
+
+  private AgentRoute checkVipRoute() {
+    return AgentRoute.of(
+        AgentEndpoints.CHECK_VIP,
+        (_, config) -> new ProbeResponse.Address(host.vipProblem(config)));
   }
 
   private AgentRoute observationRoute(AgentAuthorizer authorizer) {

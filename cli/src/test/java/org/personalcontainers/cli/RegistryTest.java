@@ -21,9 +21,9 @@ import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.registry.ImageUpdateController;
 import org.personalcontainers.manager.workload.registry.RegistryController;
-import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
 
 /** Tests the registry commands against the real API. */
 final class RegistryTest extends ShopStackFixture {

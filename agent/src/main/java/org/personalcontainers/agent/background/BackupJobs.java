@@ -246,6 +246,9 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
       Path directory = data.create(location);
       if (saved.part().dump().isPresent()) {
         load(saved, directory, "30d");
+        if (saved.beside().isPresent()) {
+          restoreTree(saved.beside().get().snapshot() + ":" + saved.path(), directory, List.of());
+        }
       } else {
         List<String> options = new ArrayList<>(job.deletes() ? List.of("--delete") : List.of());
         job.target().excludes().forEach(path -> options.add("--exclude=/" + Restic.literal(path)));
@@ -394,7 +397,8 @@ if [ -e "$1" ] || [ -L "$1" ]; then rm -rf "$1$2"; mv -T "$0" "$1$2"; printf %s 
       } else {
         verifyFile(snapshot, "/" + saved.part().name());
       }
-      return loads;
+      Optional<SavedPart> beside = saved.besideAsPart();
+      return (beside.isEmpty() || test(beside.get(), round)) && loads;
     }
     boolean complete = saved.warnings().isEmpty();
     for (String each : saved.snapshots().reversed()) {

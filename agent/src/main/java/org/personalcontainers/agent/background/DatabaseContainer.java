@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,9 @@ import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.DatabaseScripts;
 import org.personalcontainers.core.compose.yaml.DatabaseDefaults;
+import org.personalcontainers.core.image.ImageDetails;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.process.CommandRunner;
@@ -119,6 +122,51 @@ record DatabaseContainer(
             new SecureRandom().nextLong());
   }
 
+  /** Returns the database's directory relative to its mount, unless it is the whole mount. */
+  Optional<String> directoryBelow(String container, DatabaseEngine engine, String target)
+      throws IOException {
+    List<String> environment =
+        inspect("container", container)
+            .at("/Config/Env")
+            .valueStream()
+            .map(JsonNode::asText)
+            .toList();
+    return configuredDirectory(engine, environment)
+        .filter(path -> path.startsWith(target + "/"))
+        .map(path -> path.substring(target.length() + 1));
+  }
+
+  private static Optional<String> configuredDirectory(
+      DatabaseEngine engine, List<String> environment) {
+    Map<String, String> variables = new HashMap<>();
+    environment.stream()
+        .map(variable -> variable.split("=", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> variables.put(parts[0], parts[1]));
+    return engine.configuredDirectory(variables);
+  }
+
+  /** Docker would put the database into an anonymous volume, which is deleted after the load. */
+  private void requireNoImageVolume(Template template, BackupPart part) throws IOException {
+    String directory =
+        configuredDirectory(
+                part.dump().orElseThrow().engine().orElseThrow(), template.environment())
+            .orElse(part.target());
+    if (!(directory + "/").startsWith(part.target() + "/")) {
+      throw new IOException(
+          "the database is in %s, and not in the mount at %s; set PGDATA in the stack's file, and load the dump from: pcctl backup download"
+              .formatted(directory, part.target()));
+    }
+    for (var volume : inspect("image", template.image()).at("/Config/Volumes").properties()) {
+      String path = ImageDetails.normalize(volume.getKey());
+      if (path.startsWith(part.target() + "/") && (directory + "/").startsWith(path + "/")) {
+        throw new IOException(
+            "the stack had no volume at %s when it was backed up; deploy it again, and load the dump from: pcctl backup download"
+                .formatted(path));
+      }
+    }
+  }
+
   /** Returns the directories of the node that a container can write to. */
   List<Path> writableMounts(String container) throws IOException {
     List<Path> paths = new ArrayList<>();
@@ -163,6 +211,7 @@ record DatabaseContainer(
         "docker image inspect \"$0\" >/dev/null 2>&1 || timeout --verbose 6h docker pull --quiet \"$0\"",
         template.image());
     context.setDelegating(false);
+    requireNoImageVolume(template, saved.part());
     return template;
   }
 

@@ -83,6 +83,8 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
   private final Set<String> warnings = new LinkedHashSet<>();
   private long files;
   private long bytes;
+  private Optional<SavedPart.Beside> beside = Optional.empty();
+  private Optional<Long> dumpBytes = Optional.empty();
 
   PartSaver(
       JobContext context,
@@ -154,7 +156,9 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
             .limit(3)
             .map(text -> text.substring(0, Math.min(300, text.length())))
             .toList(),
-        Optional.empty());
+        Optional.empty(),
+        beside,
+        dumpBytes);
   }
 
   /** The total is 0 if it is unknown, or if restic finds it. */
@@ -193,7 +197,7 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
 
   /** Returns the size of the files that remain. */
   private long copyDatabases(Path source) throws IOException {
-    FileScanner scanner = new FileScanner(source, part.excludes());
+    FileScanner scanner = new FileScanner(source, List.copyOf(excludes));
     Map<Path, Long> candidates = new HashMap<>();
     AtomicLong total = new AtomicLong();
     scanner.walk((file, size) -> {
@@ -338,13 +342,29 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
       for (Path file : settings) {
         stage(source.get(), file, "--force");
       }
+      Optional<String> directory = databases.directoryBelow(container, engine, part.target());
+      if (directory.isPresent()) {
+        saveFilesBeside(source.get(), directory.get());
+      }
     }
     long dumped = summary.path("total_bytes_processed").asLong();
     if (dumped == 0) {
       throw new IOException("the dump is empty");
     }
+    dumpBytes = Optional.of(dumped);
     bytes = Math.max(bytes, dumped);
     return summary;
+  }
+
+  /** The dump replaces only the database's own directory. The totals already include all files. */
+  private void saveFilesBeside(Path source, String directory) throws IOException {
+    long allFiles = files;
+    long allBytes = bytes;
+    excludes.add(directory);
+    String snapshot = saveFiles(source).path("snapshot_id").asText();
+    beside = Optional.of(new SavedPart.Beside(snapshot, files - allFiles, bytes - allBytes));
+    files = allFiles;
+    bytes = allBytes;
   }
 
   /** Measures the used space, because a sparse file must not raise the limit of a dump. */

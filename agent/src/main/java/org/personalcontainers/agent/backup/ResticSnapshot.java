@@ -80,7 +80,7 @@ public record ResticSnapshot(String id, String host, Instant time, Map<String, S
     tags.put("reason", job.reason().name().toLowerCase(Locale.ROOT));
     tags.put(
         "parts", String.valueOf(parts.stream().mapToInt(part -> part.snapshots().size()).sum()));
-    tags.put("bytes", String.valueOf(parts.stream().mapToLong(SavedPart::bytes).sum()));
+    tags.put("bytes", String.valueOf(parts.stream().mapToLong(SavedPart::savedBytes).sum()));
     job.revision().ifPresent(number -> tags.put("revision", number.toString()));
     tags.put("time", String.valueOf(time.toEpochMilli()));
     tags.put("sha256", file.value());

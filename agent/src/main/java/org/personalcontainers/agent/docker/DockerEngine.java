@@ -478,13 +478,9 @@ public final class DockerEngine implements DockerDaemon {
     return switch (request) {
       case RegistryRequest.Login(var credential) -> registry.login(credential, REGISTRY_TIMEOUT);
       case RegistryRequest.ApplyCredentials(var all) -> new ServiceCredentials(all).apply(api);
-      case RegistryRequest.FindLatest find ->
-          RegistryClient.findLatest(
-              find,
-              root,
-              infoCache.get() instanceof DockerApiResponse.Ok(JsonNode info)
-                  ? info
-                  : MissingNode.getInstance());
+      case RegistryRequest.FindLatest find -> RegistryClient.findLatest(find, root, info());
+      case RegistryRequest.Describe describe -> registry.describe(describe, root, info());
+      case RegistryRequest.DescribeLocal(var image) -> registry.describeLocal(image);
       case RegistryRequest.ShareInspection(var image, var result) -> {
         registry.remember(image.value(), result);
         yield new RegistryResponse.Done();
@@ -497,10 +493,16 @@ public final class DockerEngine implements DockerDaemon {
                       registry.inspect(
                           image, RegistryCredential.find(logins, image), REGISTRY_TIMEOUT))
               .prune();
-      case RegistryRequest.FindKnown(var image) -> registry.findKnown(image.value());
+      case RegistryRequest.FindKnown(var image) -> registry.findKnown(image);
       case RegistryRequest.Inspect(var image, var credential) ->
           registry.inspect(image.value(), credential, REGISTRY_TIMEOUT);
     };
+  }
+
+  private JsonNode info() {
+    return infoCache.get() instanceof DockerApiResponse.Ok(JsonNode info)
+        ? info
+        : MissingNode.getInstance();
   }
 
   @Override

@@ -13,7 +13,9 @@ import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.image.StackImages;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
@@ -52,12 +54,25 @@ record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload paylo
         bindPaths.isEmpty() ? new DaemonResult.Done() : host.createDirectories(bindPaths);
     return created instanceof DaemonResult.Done
         ? StepResults.ifKnown(
-            pinToLocalData(step.stack(), stack),
+            pinToLocalData(step.stack(), withDigests(stack)),
             placed ->
                 StepResults.from(
                     docker.deploy(step.stack(), placed, payload.registries(), step.deferred()),
                     remedy(step.stack(), stack, swarm)))
         : StepResults.from(created);
+  }
+
+  /** Uses the digests that the plan was made for, and that the nodes have pulled. */
+  private RenderedStack withDigests(RenderedStack stack) {
+    StackImages images = payload.images().orElse(StackImages.NONE);
+    return ComposeYaml.parse(stack)
+        .filter(_ -> images.byImage().values().stream().anyMatch(it -> it.digest().isPresent()))
+        .map(file -> {
+          SortedMap<ServiceName, String> pinned = new RenderedServices(file).images();
+          pinned.replaceAll((_, image) -> images.pinned(image));
+          return stack.withCompose(ComposeYaml.withImages(file, pinned));
+        })
+        .orElse(stack);
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.agent.docker.client.ImageDirectories;
 import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.usage.KernelFile;
 import org.personalcontainers.core.health.MachineHealth.Disk;
@@ -25,9 +26,6 @@ import org.personalcontainers.core.spec.VolumeName;
 /** Measures each file system that holds the cluster's state, Docker's data or a brick. */
 final class DiskProbe {
   private static final String SYSTEM = "/var/lib/personal-containers";
-
-  /** New installations of Docker 29 store images and container layers here. */
-  private static final String CONTAINERD = "/var/lib/containerd";
 
   private static final Pattern DATA_ROOT = Pattern.compile("\"data-root\"\\s*:\\s*\"(/[^\"]*)\"");
   private static final Pattern INODES = Pattern.compile("(?m)^([1-9][0-9]*) ([0-9]+) (.+)$");
@@ -68,7 +66,7 @@ final class DiskProbe {
     MountTable mounts = MountTable.parse(KernelFile.read(root.resolve("proc/1/mountinfo")).text());
     Map<String, Contents> byDevice = new LinkedHashMap<>();
     find(SYSTEM, mounts, byDevice).ifPresent(disk -> disk.system = true);
-    for (String directory : List.of(dockerDataRoot(), CONTAINERD)) {
+    for (String directory : List.of(dockerDataRoot(), ImageDirectories.containerdRoot(root))) {
       find(directory, mounts, byDevice).ifPresent(disk -> disk.docker = true);
     }
     brickRoots.forEach((volume, directories) ->

@@ -25,9 +25,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.agent.docker.client.ImageDirectories;
 import org.personalcontainers.core.api.workload.ImageList;
 import org.personalcontainers.core.api.workload.ImageList.Image;
 import org.personalcontainers.core.api.workload.ImageList.State;
@@ -53,6 +55,7 @@ public final class ImageLoader {
 
   private final UploadEndpoint uploads;
   private final DockerApiClient docker;
+  private final Path root;
   private final Path scratch;
   private final BiConsumer<ImageReference, String> onPlatform;
   private final Map<String, Image> images = new ConcurrentHashMap<>();
@@ -73,6 +76,7 @@ public final class ImageLoader {
       BiConsumer<ImageReference, String> onPlatform) {
     this.onPlatform = onPlatform;
     this.uploads = uploads;
+    this.root = root;
     this.docker = new DockerApiClient(dockerSocket, Duration.ofSeconds(30));
     this.scratch = root.resolve("var/lib/personal-containers/agent/image");
   }
@@ -235,10 +239,11 @@ public final class ImageLoader {
                   "Layers",
                   layers)));
       // Without the sync, a power cut would leave an image with empty files.
-      String script =
-          "cd \"$0\" && tar -c * | docker load --quiet && rm ./* && sync -f \"$(docker info -f '{{.DockerRootDir}}')\"";
+      String script = "cd \"$0\" && tar -c * | docker load --quiet && rm ./* && sync -f \"$@\"";
       return switch (new ProcessCommandRunner(List.of())
-          .run(Duration.ofMinutes(30), List.of("sh", "-c", script, scratch.toString()))) {
+          .run(
+              Duration.ofMinutes(30),
+              withImageDirectories("sh", "-c", script, scratch.toString()))) {
         case CommandRunner.Exited exited ->
             // With the containerd store, Docker exits with 0 although it could not unpack the
             // image.
@@ -256,20 +261,26 @@ public final class ImageLoader {
     }
   }
 
+  private List<String> withImageDirectories(String... command) throws IOException {
+    return Stream.concat(
+            Stream.of(command), ImageDirectories.of(docker, root).stream().map(Path::toString))
+        .toList();
+  }
+
   /** A layer can be compressed, or have sparse files. Each entry takes at least one block. */
   private Optional<String> checkUnpackedSize(long archiveBytes) throws IOException {
 
     String script =
 """
 set -o pipefail; shopt -s nullglob; cd "$0"
-free=$(df --output=avail -B1 "$(docker info -f '{{.DockerRootDir}}')" | tail -1)
+free=$(df --output=avail -B1 "${@:2}" | tail -n +2 | sort -n | sed -n 1p)
 for layer in *.tar; do tar --numeric-owner -tvf "$layer" || exit; done |
   awk -v space=$((free - $1)) '(total += $3 + 4096) > space { print "the disk has too little space for the unpacked image"; exit 1 }'
 """;
     return switch (new ProcessCommandRunner(List.of())
         .run(
             Duration.ofMinutes(30),
-            List.of(
+            withImageDirectories(
                 "bash",
                 "-c",
                 script,

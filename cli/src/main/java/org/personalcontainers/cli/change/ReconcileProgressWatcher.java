@@ -2,6 +2,7 @@ package org.personalcontainers.cli.change;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
@@ -10,6 +11,7 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.spec.NodeName;
 
 /**
  * Shows the progress of reconciliation: one live line per node on a terminal, otherwise one line
@@ -89,7 +91,24 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
 
   /** Waits until this or a later revision has converged, or cannot progress without an operator. */
   public ExitCode awaitConvergence(long revision) {
-    return exitCode(follow(revision, NO_TIMEOUT), revision);
+    return exitCode(follow(revision, NO_TIMEOUT, _ -> false), revision);
+  }
+
+  /** For a change of one node. It does not wait for other nodes that are unreachable. */
+  public ExitCode awaitNode(long revision, NodeName node) {
+    Predicate<ClusterStatus> isDone =
+        status ->
+            status.state() == ClusterStatus.State.BLOCKED
+                && status.next().isEmpty()
+                && status.nodes().stream().anyMatch(ReconcileProgressWatcher::isUnreachable)
+                && status.nodes().stream()
+                    .anyMatch(it ->
+                        it.name().equals(node)
+                            && it.state() == ClusterStatus.NodeState.READY
+                            && it.note().isEmpty())
+                && status.nodes().stream().allMatch(it -> it.activities().isEmpty());
+    ClusterStatus last = follow(revision, NO_TIMEOUT, isDone);
+    return isDone.test(last) ? ExitCode.SUCCESS : exitCode(last, revision);
   }
 
   /**
@@ -97,10 +116,10 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
    * retries.
    */
   public ExitCode awaitBriefly(long revision) {
-    return exitCode(follow(revision, BLOCKED_TIMEOUT), revision);
+    return exitCode(follow(revision, BLOCKED_TIMEOUT, _ -> false), revision);
   }
 
-  private ClusterStatus follow(long revision, Duration timeout) {
+  private ClusterStatus follow(long revision, Duration timeout, Predicate<ClusterStatus> isDone) {
     String hash = "";
     long startedAt = System.nanoTime();
     long changedAt = startedAt;
@@ -124,6 +143,7 @@ public final class ReconcileProgressWatcher implements AutoCloseable {
       boolean timedOut = System.nanoTime() - startedAt >= timeout.toNanos();
       if (current
           && (timedOut
+              || isDone.test(status)
               || isFinished(status, unchangedFor)
               || hasOnlyEarlierOperations(status, revision))) {
         return status;

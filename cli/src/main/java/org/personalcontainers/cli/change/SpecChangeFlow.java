@@ -8,12 +8,18 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.control.ApplySpecResult;
+import org.personalcontainers.core.spec.NodeName;
 
 /**
  * Runs a change of the cluster spec: previews it, shows the plan, asks for confirmation, applies it
  * and waits for convergence.
+ *
+ * @param node present if the change concerns only this node
  */
-public record SpecChangeFlow(Invocation cli) {
+public record SpecChangeFlow(Invocation cli, Optional<NodeName> node) {
+  public SpecChangeFlow(Invocation cli) {
+    this(cli, Optional.empty());
+  }
 
   public ExitCode execute(ApiCall<?, ApplySpecResult> request) {
     ApplySpecResult preview = cli.send(request.dryRun());
@@ -82,7 +88,8 @@ public record SpecChangeFlow(Invocation cli) {
       }
       return cli.isSet(CliOptions.NO_WAIT)
           ? ExitCode.SUCCESS
-          : watch.awaitConvergence(change.revision());
+          : node.map(it -> watch.awaitNode(change.revision(), it))
+              .orElseGet(() -> watch.awaitConvergence(change.revision()));
     }
   }
 }

@@ -98,7 +98,8 @@ public final class ImportFlow {
     boolean isPending = status.source().equals(Optional.of(project.location()));
     Optional<Path> marker = project.markers().stream().findFirst();
     boolean isOwnMarker = marker.filter(it -> name(it).startsWith(markerPrefix)).isPresent();
-    if (isOwnMarker && status.exists() && status.source().isEmpty()) {
+    if (marker.isPresent()
+        && marker.map(ImportFlow::name).equals(status.finishedAttempt().map(this::markerName))) {
       return completeEarlierAttempt(marker.orElseThrow());
     }
     if (marker.isPresent() && !(isOwnMarker && isPending)) {
@@ -127,6 +128,10 @@ public final class ImportFlow {
         "Move %s to cluster %s, and stop it on %s?"
             .formatted(project.name(), cli.client().cluster(), project.host().label());
     return cli.confirm(question) ? move(plan, isPending) : ExitCode.FAILURE;
+  }
+
+  private String markerName(String ofAttempt) {
+    return markerPrefix + ofAttempt + ".sh";
   }
 
   private static String name(Path marker) {
@@ -243,7 +248,7 @@ public final class ImportFlow {
 
   /** Returns the marker when the cluster has all data and may start the stack. */
   private Path switchOver(ImportPlan plan, Map<String, ImageReference> images) {
-    String marker = markerPrefix + attempt.attempt() + ".sh";
+    String marker = markerName(attempt.attempt());
     Path path;
     try {
       report("Stopping " + project.name() + " on " + project.host().label());

@@ -201,7 +201,8 @@ public final class NodeCommands {
   private static ExitCode label(Invocation cli) {
     ApiCall<NodeLabelChange, ApplySpecResult> request = call(ClusterApi.LABEL_NODE, cli);
     NodeLabelChange labels = parseLabels(cli.arguments(1));
-    return execute(request.withBody(labels), cli);
+    NodeName node = CliOptions.parse(cli.argument(0), NodeName::new);
+    return new SpecChangeFlow(cli, Optional.of(node)).execute(request.withBody(labels));
   }
 
   private static NodeLabelChange parseLabels(String... arguments) {

@@ -30,6 +30,7 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.StackName;
 
@@ -122,10 +123,18 @@ public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
           .backup()
           .ifPresent(id ->
               cli.hint("The stack is updated after its backup, which is operation " + id + "."));
+      change
+          .pull()
+          .ifPresent(id ->
+              cli.hint(
+                  "The stack is updated when the nodes have its images; see operation "
+                      + id
+                      + "."));
       return ExitCode.SUCCESS;
     }
-    if (change.backup().isPresent()) {
-      OperationList.Item backup = new OperationWatcher(cli).follow(change.backup().get());
+    Optional<OperationId> backupId = change.pull().flatMap(this::awaitPull).or(change::backup);
+    if (backupId.isPresent()) {
+      OperationList.Item backup = new OperationWatcher(cli).follow(backupId.get());
       if (backup.state() != Operation.State.SUCCEEDED) {
         throw CliException.failed(
             "the backup before the update has failed: " + backup.message().orElse(backup.phase()));
@@ -138,6 +147,16 @@ public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
               + " --with-data");
     }
     return watch(change);
+  }
+
+  /** Returns the backup that follows the pull. */
+  private Optional<OperationId> awaitPull(OperationId id) {
+    OperationList.Item pull = new OperationWatcher(cli).follow(id);
+    if (pull.state() != Operation.State.SUCCEEDED) {
+      throw CliException.failed(pull.message().orElse(pull.phase()))
+          .withHint("The old version keeps running. Fix the cause, then repeat the command.");
+    }
+    return pull.next();
   }
 
   /** Runs before the wait, which can fail or be interrupted. */

@@ -84,6 +84,7 @@ lock() {
 }
 
 # PROJECT MARKER APPS DATABASES. The marker is on the disk before anything changes.
+# It skips the containers that were removed since, so that it can always delete itself.
 stop() {
   lock "$1"
   [ -z "$(markers "$1")" ] || fail "another import has stopped the project"
@@ -92,8 +93,9 @@ stop() {
     echo 'exec > /dev/null'
     echo "docker stop -t 60 pcctl-dump-$1 2> /dev/null"
     echo 'set -e'
+    echo 'docker version'
     # shellcheck disable=SC2086
-    docker container inspect --format '{{with .HostConfig.RestartPolicy}}docker update --restart={{or .Name "no"}}{{if ne (print .MaximumRetryCount) "0"}}:{{.MaximumRetryCount}}{{end}}{{end}} {{.Id}}{{if .State.Running}}; docker start {{.Id}}{{end}}' $4 $3
+    docker container inspect --format 'if docker container inspect {{.Id}} 2> /dev/null; then {{with .HostConfig.RestartPolicy}}docker update --restart={{or .Name "no"}}{{if ne (print .MaximumRetryCount) "0"}}:{{.MaximumRetryCount}}{{end}}{{end}} {{.Id}}{{if .State.Running}}; docker start {{.Id}}{{end}}; fi' $4 $3
     echo "rm '$state/$1/$2'; sync -f $state"
   } > "$state/$1/new"
   sync "$state/$1/new"

@@ -33,7 +33,8 @@ class BackupProgressTextTest {
             "",
             Optional.empty(),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     return text.status(item, Duration.ofMinutes(minute));
   }
 

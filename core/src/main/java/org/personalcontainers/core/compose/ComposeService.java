@@ -58,6 +58,11 @@ public record ComposeService(
     return "ComposeService[" + name + "]";
   }
 
+  public ComposeService withMounts(List<ServiceMount> mounts) {
+    var changed = new Resources(resources.ports, mounts, resources.envFiles, resources.hostAccess);
+    return new ComposeService(name, image, changed, references, metadata);
+  }
+
   /** Returns the NAS shares that the service mounts. */
   public List<ShareName> shares() {
     return resources.mounts().stream().flatMap(mount -> mount.share().stream()).distinct().toList();

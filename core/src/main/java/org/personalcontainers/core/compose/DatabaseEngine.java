@@ -1,12 +1,12 @@
 package org.personalcontainers.core.compose;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.personalcontainers.core.image.ImageDetails;
 
 /** The databases that the cluster recognizes. It waits until they are ready, and dumps them. */
 public enum DatabaseEngine {
@@ -44,9 +44,16 @@ public enum DatabaseEngine {
 
   /** Returns whether the official image keeps its data in a mount at this path. */
   public boolean isDataDirectory(String target, Map<String, String> environment) {
-    return (this == POSTGRESQL && environment.containsKey("PGDATA"))
-        ? Path.of(environment.get("PGDATA")).startsWith(target)
-        : target.matches(dataDirectory + "/?");
+    return configuredDirectory(environment)
+        .map(path -> (path + "/").startsWith(target.replaceFirst("/*$", "/")))
+        .orElseGet(() -> target.matches(dataDirectory + "/?"));
+  }
+
+  /** Returns the data directory that the environment sets. */
+  public Optional<String> configuredDirectory(Map<String, String> environment) {
+    return Optional.ofNullable(environment.get("PGDATA"))
+        .filter(path -> this == POSTGRESQL && path.startsWith("/"))
+        .map(ImageDetails::normalize);
   }
 
   /** Returns whether a command that starts with this word runs the server, and not a client. */

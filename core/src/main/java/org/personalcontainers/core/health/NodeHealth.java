@@ -2,6 +2,7 @@ package org.personalcontainers.core.health;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.personalcontainers.core.status.AnonymousVolumes;
 import org.personalcontainers.core.status.Fact;
 
 /**
@@ -12,6 +13,7 @@ import org.personalcontainers.core.status.Fact;
  * @param machine empty until the first measurement after the agent's start has ended
  * @param storage empty until its first measurement has ended
  * @param manager empty if the node runs no manager, or if it did not respond in time
+ * @param anonymousVolumes empty until Docker has listed them
  */
 public record NodeHealth(
     Instant time,
@@ -19,4 +21,15 @@ public record NodeHealth(
     Optional<Fact<MachineHealth>> machine,
     Fact<NetworkHealth> network,
     Optional<Fact<StorageHealth>> storage,
-    Optional<ManagerHealth> manager) {}
+    Optional<ManagerHealth> manager,
+    Optional<AnonymousVolumes> anonymousVolumes) {
+  public NodeHealth(
+      Instant time,
+      String version,
+      Optional<Fact<MachineHealth>> machine,
+      Fact<NetworkHealth> network,
+      Optional<Fact<StorageHealth>> storage,
+      Optional<ManagerHealth> manager) {
+    this(time, version, machine, network, storage, manager, Optional.empty());
+  }
+}

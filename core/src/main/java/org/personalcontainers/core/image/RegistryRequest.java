@@ -31,6 +31,14 @@ public sealed interface RegistryRequest {
   record Inspect(ImageReference image, Optional<RegistryCredential> credential)
       implements RegistryRequest {}
 
+  /** Reads the image's digest and its declared volumes from its registry. */
+  record Describe(
+      ImageReference image, Optional<RegistryCredential> credential, long timeoutSeconds)
+      implements RegistryRequest {}
+
+  /** Reads the declared volumes from the node's copy of the image. Queries no registry. */
+  record DescribeLocal(ImageReference image) implements RegistryRequest {}
+
   /** Deletes the node's other unused images that their registry still has. */
   record Prune(List<ImageReference> keep, List<RegistryCredential> credentials)
       implements RegistryRequest {}

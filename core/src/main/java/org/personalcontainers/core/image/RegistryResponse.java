@@ -8,6 +8,8 @@ public sealed interface RegistryResponse {
 
   record Pruned(int images) implements RegistryResponse {}
 
+  record Described(ImageDetails details) implements RegistryResponse {}
+
   /** The newest image, with its tag and digest. It can be the current one. */
   record Latest(ImageReference image) implements RegistryResponse {}
 
@@ -50,6 +52,7 @@ public sealed interface RegistryResponse {
         case RATE_LIMITED -> "the rate limit of " + registry + " is exceeded";
         case TLS -> "no trusted TLS connection to " + registry + ": " + detail;
         case NETWORK -> "network error: cannot reach " + registry + ": " + detail;
+        case TIMED_OUT -> "network error: " + registry + " did not respond in time";
         case OTHER -> "the request to " + registry + " failed: " + detail;
       };
     }
@@ -66,7 +69,8 @@ public sealed interface RegistryResponse {
         case TLS ->
             "on every node, put the registry's CA certificate in /etc/docker/certs.d/%s/ca.crt, or add it to insecure-registries"
                 .formatted(registry);
-        case NETWORK -> "check the registry's address, and the DNS and network of the nodes";
+        case NETWORK, TIMED_OUT ->
+            "check the registry's address, and the DNS and network of the nodes";
         case OTHER -> "check the registry and try again";
       };
     }
@@ -81,6 +85,7 @@ public sealed interface RegistryResponse {
     RATE_LIMITED,
     TLS,
     NETWORK,
+    TIMED_OUT,
     OTHER
   }
 }

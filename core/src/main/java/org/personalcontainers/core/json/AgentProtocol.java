@@ -11,6 +11,7 @@ import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.image.RegistryRequest.ApplyCredentials;
+import org.personalcontainers.core.image.StackImages;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.SharePassword;
 import org.personalcontainers.core.status.DirtyShards;
@@ -24,6 +25,7 @@ import org.personalcontainers.core.step.StepResult;
  */
 public final class AgentProtocol {
   private static final String STORAGE = "storage";
+  private static final String IMAGES = "images";
   private static final String REGISTRIES = "registries";
   private static final String REPOSITORY = "repository";
   private static final String DIRTY_SHARDS = "dirtyShards";
@@ -73,6 +75,7 @@ public final class AgentProtocol {
     payload
         .sharePassword()
         .ifPresent(password -> fields.put(SHARE_PASSWORD, tree(SharePassword.class, password)));
+    payload.images().ifPresent(images -> fields.put(IMAGES, tree(StackImages.class, images)));
     if (!payload.registries().isEmpty()) {
       fields.put(
           REGISTRIES, tree(ApplyCredentials.class, new ApplyCredentials(payload.registries())));
@@ -131,7 +134,8 @@ public final class AgentProtocol {
             optionalField(fields, STORAGE).map(storage -> read(StorageCertificates.class, storage)),
             optionalField(fields, REPOSITORY).map(access -> read(RepositoryAccess.class, access)),
             optionalField(fields, DIRTY_SHARDS).map(shards -> read(DirtyShards.class, shards)),
-            optionalField(fields, SHARE_PASSWORD).map(it -> read(SharePassword.class, it)));
+            optionalField(fields, SHARE_PASSWORD).map(it -> read(SharePassword.class, it)),
+            optionalField(fields, IMAGES).map(it -> read(StackImages.class, it)));
     return new StepEnvelope(request(fields.getOrDefault("request", new JsonValue.Null())), payload);
   }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
+import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -40,6 +41,7 @@ public sealed interface OperationTask {
       case MoveData task -> new OperationScope.OfStack(task.stack());
       case PrepareVolume task -> new OperationScope.OfStack(task.stack());
       case ResolveCopies task -> new OperationScope.OfStack(task.stack());
+      case PullImages task -> new OperationScope.OfStack(task.stack());
       case VerifyCopies _ -> new OperationScope.OfCopies();
       case DeleteData task ->
           task.stack()
@@ -85,7 +87,7 @@ public sealed interface OperationTask {
     return switch (this) {
       case HealFiles _, ResolveSplitBrain _, DeleteVolume _, ChangeBricks _, ReplaceNode _ -> true;
       case MoveBlockVolume _, DataTask _, Backup _, Rebalance _, VerifyCopies _ -> true;
-      case PrepareVolume _ -> true;
+      case PrepareVolume _, PullImages _ -> true;
       case ShutDown task -> task.isReversible();
       case MaintainNodes task -> task.phase() != MaintainNodes.Phase.INSTALL;
       case ReplicateVolume task -> ledger.volumes().get(task.name()) instanceof VolumeRecord.Local;
@@ -183,6 +185,37 @@ public sealed interface OperationTask {
     @Override
     public String description() {
       return "prepare volume " + name + " for copying files";
+    }
+  }
+
+  /**
+   * Pulls the new images of a running stack, and then deploys its pending revision.
+   *
+   * @param backsUp whether a backup comes in between
+   * @param backup that backup's operation, once it has started
+   */
+  record PullImages(
+      StackName stack, List<Pull> pulls, boolean backsUp, Optional<OperationId> backup)
+      implements OperationTask {
+    public PullImages {
+      pulls = List.copyOf(pulls);
+    }
+
+    /** An image and the nodes that lacked it. */
+    public record Pull(ImageReference image, SortedSet<NodeName> nodes) {}
+
+    public PullImages followedBy(OperationId operation) {
+      return new PullImages(stack, pulls, backsUp, Optional.of(operation));
+    }
+
+    @Override
+    public OperationTask forHistory() {
+      return new PullImages(stack, List.of(), backsUp, backup);
+    }
+
+    @Override
+    public String description() {
+      return "pull the new images of stack " + stack;
     }
   }
 

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  * @param attributes those of the directory; empty for a single file
  * @param bytes the size of the files, also if they were dumped
  * @param run the tag of its backup; only the manifest has it, because a worker could name another
+ * @param beside what else a dumped mount has
+ * @param dumpBytes the size of the dump
  */
 public record SavedPart(
     BackupPart part,
@@ -24,9 +26,61 @@ public record SavedPart(
     long files,
     long bytes,
     List<String> warnings,
-    Optional<String> run) {
+    Optional<String> run,
+    Optional<Beside> beside,
+    Optional<Long> dumpBytes) {
   public SavedPart {
     warnings = List.copyOf(warnings);
+  }
+
+  /** Creates a part that has no dump. */
+  public SavedPart(
+      BackupPart part,
+      Optional<String> snapshot,
+      Optional<String> overlay,
+      String path,
+      Optional<Attributes> attributes,
+      long files,
+      long bytes,
+      List<String> warnings,
+      Optional<String> run) {
+    this(
+        part,
+        snapshot,
+        overlay,
+        path,
+        attributes,
+        files,
+        bytes,
+        warnings,
+        run,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** The snapshot of the files beside a database's directory, and their number and size. */
+  public record Beside(String snapshot, long files, long bytes) {}
+
+  /** Returns the size of what the repository has. */
+  public long savedBytes() {
+    return dumpBytes.map(dump -> dump + beside.map(Beside::bytes).orElse(0L)).orElse(bytes);
+  }
+
+  /** Returns the files beside the database as a part of their own. */
+  public Optional<SavedPart> besideAsPart() {
+    BackupPart plain =
+        new BackupPart(part.mount(), part.location(), part.excludes(), Optional.empty());
+    return beside.map(it ->
+        new SavedPart(
+            plain,
+            Optional.of(it.snapshot()),
+            Optional.empty(),
+            path,
+            attributes,
+            it.files(),
+            it.bytes(),
+            List.of(),
+            run));
   }
 
   /** The owner, the group and the permission bits. */
@@ -34,10 +88,22 @@ public record SavedPart(
 
   public SavedPart inRun(String tag) {
     return new SavedPart(
-        part, snapshot, overlay, path, attributes, files, bytes, warnings, Optional.of(tag));
+        part,
+        snapshot,
+        overlay,
+        path,
+        attributes,
+        files,
+        bytes,
+        warnings,
+        Optional.of(tag),
+        beside,
+        dumpBytes);
   }
 
   public List<String> snapshots() {
-    return Stream.concat(snapshot.stream(), overlay.stream()).toList();
+    return Stream.of(snapshot, beside.map(Beside::snapshot), overlay)
+        .flatMap(Optional::stream)
+        .toList();
   }
 }

@@ -25,10 +25,16 @@ public record StandbyStatus(
    * An image of a service that the node could run.
    *
    * @param error why the last pull failed
+   * @param operation the ID of the operation that waits for it
+   * @param downloadedBytes reported only while an operation waits for it
    */
-  public record Image(ImageState state, Optional<String> error) {
+  public record Image(
+      ImageState state,
+      Optional<String> error,
+      Optional<String> operation,
+      Optional<Long> downloadedBytes) {
     public static Image of(ImageState state) {
-      return new Image(state, Optional.empty());
+      return new Image(state, Optional.empty(), Optional.empty(), Optional.empty());
     }
   }
 

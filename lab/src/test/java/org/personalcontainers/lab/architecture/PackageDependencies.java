@@ -161,6 +161,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.cluster.maintenance",
               Set.of(
+                  "manager.workload.image",
                   "manager.access",
                   "manager.cluster.node",
                   "manager.cluster.spec",
@@ -286,6 +287,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.monitoring.doctor",
               Set.of(
+                  "manager.workload.image",
                   "manager.store.history",
                   "manager.workload.check",
                   "manager.control.agents",
@@ -301,6 +303,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.monitoring.health",
               Set.of(
+                  "manager.workload.image",
                   "manager.cluster.join",
                   "manager.control.agents",
                   "manager.control.operation",
@@ -341,6 +344,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.server",
               Set.of(
+                  "manager.workload.image",
                   "manager.workload.source",
                   "manager.workload.login",
                   "manager.access",
@@ -391,6 +395,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.storage.backup",
               Set.of(
+                  "manager.workload.image",
                   "manager.cluster.spec",
                   "manager.control.agents",
                   "manager.control.operation",
@@ -408,6 +413,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.storage.data",
               Set.of(
+                  "manager.workload.image",
                   "manager.control.operation",
                   "manager.control.reconciler",
                   "manager.control.request",
@@ -446,6 +452,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.workload.deploy",
               Set.of(
+                  "manager.workload.image",
                   "manager.access",
                   "manager.control.reconciler",
                   "manager.control.request",
@@ -460,6 +467,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.workload.schedule",
               Set.of(
+                  "manager.workload.image",
                   "manager.control.reconciler",
                   "manager.control.request",
                   "manager.control.state",
@@ -524,8 +532,20 @@ record PackageDependencies(String root) {
                   "manager.store.secret",
                   "manager.workload.stack")),
           Map.entry(
+              "manager.workload.image",
+              Set.of(
+                  "manager.control.state",
+                  "manager.control.agents",
+                  "manager.control.reconciler",
+                  "manager.control.request",
+                  "manager.store",
+                  "manager.workload.stack")),
+          Map.entry(
               "manager.workload.registry",
               Set.of(
+                  "manager.control.planner",
+                  "manager.control.operation",
+                  "manager.workload.image",
                   "manager.access",
                   "manager.control.agents",
                   "manager.control.reconciler",
@@ -538,6 +558,8 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.workload.secret",
               Set.of(
+                  "manager.workload.deploy",
+                  "manager.workload.image",
                   "manager.access",
                   "manager.control.reconciler",
                   "manager.control.request",

@@ -284,7 +284,7 @@ class RegistryOnNodesTest {
 
   @Test
   @Order(9)
-  void updateToMissingTagIsRefusedUnlessANodeHasTheImage() {
+  void updateToMissingTagIsRefusedUnlessTheNodesHaveTheImage() {
     String[] tasks = {
       "docker", "service", "ps", "-q", "--filter", "desired-state=running", "tool_app"
     };
@@ -295,7 +295,9 @@ class RegistryOnNodesTest {
     assertTrue(refused.err().contains("tool:1.O does not exist"), refused.text());
     assertEquals(before, pi1.output(tasks));
 
-    pi1.shell("tar -c -C / usr/bin/busybox | docker import - " + registry + "/tool:1.O");
+    for (RealNode node : cluster.nodes()) {
+      node.shell("tar -c -C / usr/bin/busybox | docker import - " + registry + "/tool:1.O");
+    }
     CommandResult local =
         RetryingCli.run(pi1, "pcctl", "app", "update", "tool", ":1.O", "--dry-run");
     assertTrue(local.ok(), local.text());

@@ -44,7 +44,6 @@ import org.personalcontainers.manager.workload.deploy.StackStartStop;
 import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
-import org.personalcontainers.manager.workload.registry.ImageExistenceCheck;
 import org.personalcontainers.manager.workload.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
@@ -188,13 +187,7 @@ record StackEndpoints(
     new StackOwnership(context, name).claim(apiRequest, uploads);
     StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change =
-        uploads.checkExisting(
-            updater.deploy(
-                request,
-                edit,
-                setsEmail,
-                new ImageExistenceCheck(context, name, apiRequest.isDryRun())::validate,
-                apiRequest));
+        uploads.checkExisting(updater.deploy(request, edit, setsEmail, _ -> {}, apiRequest));
     return complete(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
   }
 

@@ -64,6 +64,7 @@ import org.personalcontainers.manager.workload.certificates.DynamicDnsController
 import org.personalcontainers.manager.workload.files.VolumePreparation;
 import org.personalcontainers.manager.workload.gate.HealthGateController;
 import org.personalcontainers.manager.workload.registry.ImagePullController;
+import org.personalcontainers.manager.workload.registry.ImagePullHandler;
 import org.personalcontainers.manager.workload.registry.ImageUpdateController;
 import org.personalcontainers.manager.workload.registry.PushedImages;
 import org.personalcontainers.manager.workload.registry.RegistryController;
@@ -193,6 +194,7 @@ final class ClusterRuntime implements AutoCloseable {
     List<OperationHandler<?>> handlers =
         List.of(
             new BackupHandler(context),
+            new ImagePullHandler(context),
             new DataOperationHandler(context),
             new VolumePreparation(context),
             new SelfTestHandler(context),

@@ -41,8 +41,9 @@ import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.certificates.CertificateRepository;
-import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /**
  * Wires the reconciler to its thread, the store and the agents. Once created, it reconciles
@@ -114,6 +115,12 @@ public final class ReconcilerRuntime implements AutoCloseable {
           new StackRepository(store.all())
               .payload(deploy.stack(), deploy.content())
               .map(StepPayload::of)
+              .map(payload ->
+                  new StackRepository(store.all())
+                      .find(deploy.stack(), deploy.content())
+                      .flatMap(StackRevision::details)
+                      .map(payload::withImages)
+                      .orElse(payload))
               .map(payload -> payload.withRegistries(RegistryLoginRecord.credentials(store.all())));
       case HostStep.InstallCertificates install ->
           Optional.of(new CertificateRepository(store.all()).bundle())

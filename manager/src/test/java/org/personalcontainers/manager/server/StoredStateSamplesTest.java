@@ -30,6 +30,7 @@ import org.personalcontainers.core.api.workload.StackOwners;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.UiRoute;
 import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.core.json.JsonValue;
@@ -59,8 +60,8 @@ import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.workload.certificates.AcmeAccountRecord;
 import org.personalcontainers.manager.workload.certificates.AcmeOrderRecord;
 import org.personalcontainers.manager.workload.certificates.CertificateRecord;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.registry.ImageUpdateRecord;
-import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
@@ -111,6 +112,7 @@ final class StoredStateSamplesTest {
           json("source", SourceRecord.class),
           json("stack", StackRevision.class),
           text("stack-file", GzipCodec::decode),
+          json("stack-import", PendingImport.class),
           json("stack-owners", StackOwners.class),
           json("stack-passwords", StackPasswords.Retained.class),
           json("stack-pending", StackRevision.class),

@@ -55,6 +55,7 @@ import org.personalcontainers.core.login.LoginSessions;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.status.AnonymousVolumes;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.DirectoryContents;
 import org.personalcontainers.core.status.DirectorySpace;
@@ -258,6 +259,13 @@ public final class AgentEndpoints {
       declare("GET", "/v1/docker-volumes", "List the named volumes")
           .parameters(SIZES)
           .returnsLarge(DockerVolumes.class);
+  public static final ApiEndpoint<NoBody, AnonymousVolumes> LIST_ANONYMOUS_VOLUMES =
+      declare("GET", "/v1/anonymous-volumes", "List the anonymous volumes that have data")
+          .returns(AnonymousVolumes.class);
+  public static final ApiEndpoint<AnonymousVolumes.Rename, NoBody> RENAME_ANONYMOUS_VOLUME =
+      declare("POST", "/v1/anonymous-volumes/rename", "Give their data to a named volume")
+          .body(AnonymousVolumes.Rename.class)
+          .returns(NoBody.class);
   public static final ApiEndpoint<NoBody, DirectorySpace> GET_DIRECTORY_SPACE =
       declare("GET", "/v1/directory-space", "Measure a directory and its disk")
           .parameters(DIRECTORY)

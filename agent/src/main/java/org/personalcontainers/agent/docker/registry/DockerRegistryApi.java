@@ -3,9 +3,11 @@ package org.personalcontainers.agent.docker.registry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +16,10 @@ import java.util.regex.Pattern;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
+import org.personalcontainers.core.image.ImageDetails;
+import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.image.RegistryResponse.Cause;
 
@@ -25,6 +30,7 @@ import org.personalcontainers.core.image.RegistryResponse.Cause;
 public final class DockerRegistryApi {
   private static final int MAX_RESULTS = 200;
   private static final int MAX_PLATFORMS = 16;
+  private static final String CONFIG_OF = "config of ";
 
   /** Docker returns most errors with status 500, so only the text shows the cause. */
   private static final Pattern DENIED =
@@ -73,14 +79,63 @@ public final class DockerRegistryApi {
     return result;
   }
 
-  /** Fails with {@link Cause#NOT_FOUND} only if Docker says that it does not have the image. */
-  public RegistryResponse findKnown(String image) {
-    if (lastResult(image).filter(RegistryResponse.Manifest.class::isInstance).isPresent()) {
-      return new RegistryResponse.Done();
+  /**
+   * Reads the digest through Docker. Docker does not show the declared volumes before a pull, so
+   * they come from the registry's API, and can stay unknown.
+   *
+   * @param root the node's root directory
+   * @param info the response to {@code GET /info}
+   */
+  public RegistryResponse describe(RegistryRequest.Describe request, Path root, JsonNode info) {
+    Duration timeout = Duration.ofSeconds(request.timeoutSeconds());
+    long deadline = System.nanoTime() + timeout.toNanos();
+    RegistryResponse response = inspect(request.image().value(), request.credential(), timeout);
+    if (!(response instanceof RegistryResponse.Manifest(String digest, var platforms))) {
+      return response;
     }
+    var details =
+        new ImageDetails(Optional.of(digest), platforms, Optional.empty(), Optional.empty());
+    if (details.digest().isEmpty()) {
+      return new RegistryResponse.Described(details);
+    }
+    ImageReference pinned = request.image().withDigest(digest);
+    RegistryResponse config = cachedConfig(pinned).orElseGet(() -> describeLocal(pinned));
+    if (config instanceof RegistryResponse.Failed) {
+      Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
+      config = RegistryClient.describe(pinned, request.credential(), remaining, root, info);
+    }
+    if (config instanceof RegistryResponse.Described(ImageDetails read)) {
+      remember(CONFIG_OF + pinned, config);
+      return new RegistryResponse.Described(details.withVolumes(read.volumes().orElseThrow()));
+    }
+    return new RegistryResponse.Described(details);
+  }
+
+  /** Docker Hub counts each download of a manifest as a pull. */
+  private Optional<RegistryResponse> cachedConfig(ImageReference pinned) {
+    return lastResult(CONFIG_OF + pinned);
+  }
+
+  /** Converts the "config" object of an image. */
+  static RegistryResponse described(JsonNode config) {
+    List<String> paths = config.path("Volumes").propertyStream().map(Map.Entry::getKey).toList();
+    return new RegistryResponse.Described(ImageDetails.UNKNOWN.withVolumes(paths));
+  }
+
+  /** Succeeds if the node has the image, or has found it in its registry. */
+  public RegistryResponse findKnown(ImageReference image) {
+    RegistryResponse known =
+        lastResult(image.value())
+            .filter(RegistryResponse.Manifest.class::isInstance)
+            .orElseGet(() -> describeLocal(image));
+    return known instanceof RegistryResponse.Failed ? known : new RegistryResponse.Done();
+  }
+
+  /** Fails with {@link Cause#NOT_FOUND} only if Docker says that it does not have the image. */
+  public RegistryResponse describeLocal(ImageReference image) {
     DockerApiResponse response = api.get("/images/" + image + "/json");
-    if (response instanceof DockerApiResponse.Ok) {
-      return new RegistryResponse.Done();
+    if (response instanceof DockerApiResponse.Ok(JsonNode json)) {
+      return described(json.path("Config"));
     }
     boolean missing = response instanceof DockerApiResponse.Failed failed && failed.status() == 404;
     return new RegistryResponse.Failed(
@@ -117,7 +172,7 @@ public final class DockerRegistryApi {
       case DockerApiResponse.Failed(int status, String message) ->
           new RegistryResponse.Failed(cause(status, message, denied), message);
       case DockerApiResponse.NoResponse _ ->
-          new RegistryResponse.Failed(Cause.NETWORK, "timed out");
+          new RegistryResponse.Failed(Cause.TIMED_OUT, "timed out");
       default -> new RegistryResponse.Failed(Cause.OTHER, DockerResults.reason(response));
     };
   }

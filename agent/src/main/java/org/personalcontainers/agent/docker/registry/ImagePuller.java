@@ -1,6 +1,5 @@
 package org.personalcontainers.agent.docker.registry;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,9 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
+import org.personalcontainers.agent.docker.client.ImageDirectories;
 import org.personalcontainers.agent.usage.UsageEndpoint;
 import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.SwarmServiceName;
@@ -45,6 +46,8 @@ public final class ImagePuller {
   /** The disk keeps this much free, which is more than the threshold of its health check. */
   private static final int RESERVE_PERCENT = 12;
 
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+
   /** Memory is rounded to this many MiB, so that the status rarely changes. */
   private static final long MEMORY_STEP = 32;
 
@@ -55,11 +58,18 @@ public final class ImagePuller {
   private final Runnable onChange;
   private final Set<ImageReference> present = new HashSet<>();
   private final Map<ImageReference, Failure> failures = new HashMap<>();
-  private StandbyImages wanted = new StandbyImages(List.of(), List.of(), List.of());
+  private StandbyImages wanted =
+      new StandbyImages(List.of(), List.of(), List.of(), new TreeMap<>());
   private Optional<UsageCounters> memory = Optional.empty();
+  private final Map<ImageReference, Long> downloaded = new HashMap<>();
   private boolean isPulling;
 
   private record Failure(String error, int count, long retryAt) {}
+
+  /** Ends a pull that is no longer wanted, or that would delay an update. */
+  private static final class PullPostponedException extends IOException {
+    private static final long serialVersionUID = 1;
+  }
 
   public ImagePuller(
       Path dockerSocket, Path root, CommandRunner runner, UsageEndpoint usage, Runnable onChange) {
@@ -87,6 +97,10 @@ public final class ImagePuller {
       if (!request.credentials().equals(wanted.credentials())) {
         failures.clear();
       }
+      // A new update tries again at once.
+      failures
+          .keySet()
+          .removeIf(image -> !operation(request, image).equals(operation(wanted, image)));
       wanted = request;
       memory = Optional.of(counters);
       present.clear();
@@ -131,15 +145,22 @@ public final class ImagePuller {
     });
   }
 
+  private static Optional<String> operation(StandbyImages request, ImageReference image) {
+    return Optional.ofNullable(request.awaited().get(image.value()));
+  }
+
   private StandbyStatus.Image state(ImageReference image) {
-    Failure failure = failures.get(image);
     if (present.contains(image)) {
       return StandbyStatus.Image.of(ImageState.PRESENT);
     }
-    return failure != null
-        ? new StandbyStatus.Image(ImageState.FAILED, Optional.of(failure.error()))
-        : StandbyStatus.Image.of(
-            wanted.pulled().contains(image) ? ImageState.PULLING : ImageState.NOT_PULLED);
+    Optional<String> error = Optional.ofNullable(failures.get(image)).map(Failure::error);
+    ImageState waiting =
+        wanted.pulled().contains(image) ? ImageState.PULLING : ImageState.NOT_PULLED;
+    return new StandbyStatus.Image(
+        error.isPresent() ? ImageState.FAILED : waiting,
+        error,
+        operation(wanted, image),
+        operation(wanted, image).map(_ -> downloaded.get(image)));
   }
 
   private void pullAll() {
@@ -147,6 +168,8 @@ public final class ImagePuller {
       Optional<String> error = Optional.empty();
       try {
         pull(next.get());
+      } catch (PullPostponedException e) {
+        continue;
       } catch (IOException | RuntimeException e) {
         error =
             Optional.of(
@@ -159,7 +182,7 @@ public final class ImagePuller {
     }
   }
 
-  /** An image that has not been tried comes before those that have failed. */
+  /** The image of an update comes first, and then one that has not been tried. */
   private synchronized Optional<ImageReference> next() {
     Optional<ImageReference> next =
         wanted.pulled().stream()
@@ -167,12 +190,27 @@ public final class ImagePuller {
             .filter(image ->
                 Stream.ofNullable(failures.get(image))
                     .allMatch(failure -> System.nanoTime() - failure.retryAt() >= 0))
-            .min(Comparator.comparing(failures::containsKey));
+            .min(
+                Comparator.comparing((ImageReference image) -> !isAwaited(image))
+                    .thenComparing(failures::containsKey));
     isPulling = next.isPresent();
     return next;
   }
 
+  private synchronized boolean isAwaited(ImageReference image) {
+    return operation(wanted, image).isPresent()
+        && !present.contains(image)
+        && !failures.containsKey(image);
+  }
+
+  private synchronized boolean mustPostpone(ImageReference image) {
+    return !wanted.pulled().contains(image)
+        || (operation(wanted, image).isEmpty()
+            && wanted.pulled().stream().anyMatch(this::isAwaited));
+  }
+
   private synchronized void finish(ImageReference image, Optional<String> error) {
+    downloaded.remove(image);
     int count = Optional.ofNullable(failures.remove(image)).map(Failure::count).orElse(0);
     long retryAt = System.nanoTime() + (FIRST_RETRY.toNanos() << Math.min(count, MAX_DOUBLINGS));
     error.ifPresentOrElse(
@@ -188,12 +226,10 @@ public final class ImagePuller {
     if (PushedImage.isPushed(image.value())) {
       throw new IOException("the node has not loaded this pushed image; see: pcctl image ls");
     }
-    String directory =
-        docker.get("/info") instanceof DockerApiResponse.Ok(JsonNode info)
-            ? info.path("DockerRootDir").asText("/")
-            : "/";
-    File disk = root.resolve(directory.substring(1)).toFile();
-    requireSpace(disk);
+    List<Path> disks = ImageDirectories.of(docker, root);
+    requireSpace(disks);
+    Map<String, Long> layers = new HashMap<>();
+    AtomicLong reportedAt = new AtomicLong(System.nanoTime());
     docker
         .withTimeout(PULL_TIMEOUT)
         .postAndFollow(
@@ -206,18 +242,45 @@ public final class ImagePuller {
               if (message.has("errorDetail")) {
                 throw new IOException(message.at("/errorDetail/message").asText());
               }
-              requireSpace(disk);
+              if (mustPostpone(image)) {
+                throw new PullPostponedException();
+              }
+              requireSpace(disks);
+              if (message.path("status").asText().equals("Downloading")) {
+                layers.put(
+                    message.path("id").asText(), message.at("/progressDetail/current").asLong());
+              }
+              if (System.nanoTime() - reportedAt.get() > PROGRESS_INTERVAL.toNanos()) {
+                reportedAt.set(System.nanoTime());
+                report(image, layers.values().stream().mapToLong(Long::longValue).sum());
+              }
             });
     // Otherwise a power cut could leave an image with empty files.
-    runner.run(PULL_TIMEOUT, List.of("sync", "--file-system", directory));
+    disks.forEach(
+        disk -> runner.run(PULL_TIMEOUT, List.of("sync", "--file-system", disk.toString())));
     if (!exists(image)) {
       throw new IOException("Docker does not have the image after its pull");
     }
   }
 
-  private static void requireSpace(File disk) throws IOException {
-    if (100 * disk.getUsableSpace() < RESERVE_PERCENT * disk.getTotalSpace()) {
-      throw new IOException("less than " + RESERVE_PERCENT + "% of Docker's disk is free");
+  private void report(ImageReference image, long bytes) {
+    synchronized (this) {
+      if (!isAwaited(image)) {
+        return;
+      }
+      downloaded.put(image, bytes);
+    }
+    onChange.run();
+  }
+
+  private static void requireSpace(List<Path> disks) throws IOException {
+    for (Path directory : disks) {
+      File disk = directory.toFile();
+      if (100 * disk.getUsableSpace() < RESERVE_PERCENT * disk.getTotalSpace()) {
+        throw new IOException(
+            "less than %d%% of the disk with %s is free; to free space, run on that node: docker image prune"
+                .formatted(RESERVE_PERCENT, directory));
+      }
     }
   }
 }

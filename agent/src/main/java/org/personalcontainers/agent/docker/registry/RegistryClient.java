@@ -45,22 +45,26 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
+import org.personalcontainers.core.image.ImageReference;
+import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.image.RegistryRequest.FindLatest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.image.RegistryResponse.Cause;
+import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.Subnet;
 
 /**
- * Finds the newest image of one repository with the registry's HTTP API. Docker cannot list tags,
- * and it downloads manifests, which Docker Hub rate limits. HEAD requests are not limited.
+ * Uses the registry's HTTP API for what Docker cannot do: list tags, read an image's config, and
+ * get a digest with a HEAD request, which Docker Hub does not rate limit.
  */
 public final class RegistryClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(22);
   private static final int MAX_PAGES = 100;
   private static final int MAX_REDIRECTS = 3;
   private static final int MAX_TOKEN_BYTES = 64 * 1024;
+  private static final int MAX_JSON_BYTES = 256 * 1024;
   private static final String ACCEPT =
       "application/vnd.oci.image.index.v1+json,"
           + " application/vnd.docker.distribution.manifest.list.v2+json,"
@@ -77,7 +81,8 @@ public final class RegistryClient {
                   .build())
           .build();
 
-  private final FindLatest request;
+  private final ImageReference image;
+  private final Optional<RegistryCredential> credential;
   private final URI repository;
   private final Optional<SSLSocketFactory> tls;
   private Optional<String> authorization = Optional.empty();
@@ -93,13 +98,17 @@ public final class RegistryClient {
     }
   }
 
-  RegistryClient(FindLatest request, String scheme, Optional<SSLSocketFactory> tls) {
-    RegistryHost registry = request.image().registry();
+  RegistryClient(
+      ImageReference image,
+      Optional<RegistryCredential> credential,
+      String scheme,
+      Optional<SSLSocketFactory> tls) {
+    RegistryHost registry = image.registry();
     String host =
         registry.equals(RegistryHost.DOCKER_HUB) ? "registry-1.docker.io" : registry.value();
-    this.request = request;
-    this.repository =
-        URI.create(scheme + "://" + host + "/v2/" + request.image().repository() + "/");
+    this.image = image;
+    this.credential = credential;
+    this.repository = URI.create(scheme + "://" + host + "/v2/" + image.repository() + "/");
     this.tls = tls;
   }
 
@@ -110,19 +119,43 @@ public final class RegistryClient {
    * @param info the response to {@code GET /info}
    */
   public static RegistryResponse findLatest(FindLatest request, Path root, JsonNode info) {
-    return withTimeout(request, () -> tryBothSchemes(request, root, info));
+    Query query = client -> client.latest(request.policy());
+    return withTimeout(
+        request.credential(),
+        TIMEOUT,
+        () -> tryBothSchemes(request.image(), request.credential(), query, root, info));
+  }
+
+  /** Reads the declared volumes of an image that has a digest. */
+  static RegistryResponse describe(
+      ImageReference image,
+      Optional<RegistryCredential> credential,
+      Duration timeout,
+      Path root,
+      JsonNode info) {
+    return withTimeout(
+        credential,
+        timeout,
+        () -> tryBothSchemes(image, credential, RegistryClient::config, root, info));
+  }
+
+  private interface Query {
+    RegistryResponse run(RegistryClient client) throws IOException;
   }
 
   /** Runs the requests within one timeout, and converts their errors. */
-  static RegistryResponse withTimeout(FindLatest request, Callable<RegistryResponse> requests) {
+  static RegistryResponse withTimeout(
+      Optional<RegistryCredential> credential,
+      Duration timeout,
+      Callable<RegistryResponse> requests) {
     FutureTask<RegistryResponse> task = new FutureTask<>(requests);
     Thread.startVirtualThread(task);
     try {
-      return task.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
-      return failure(Objects.requireNonNullElse(e.getCause(), e), request);
+      return failure(Objects.requireNonNullElse(e.getCause(), e), credential);
     } catch (TimeoutException e) {
-      return new RegistryResponse.Failed(Cause.NETWORK, "timed out");
+      return new RegistryResponse.Failed(Cause.TIMED_OUT, "timed out");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new RegistryResponse.Failed(Cause.OTHER, "interrupted");
@@ -132,18 +165,23 @@ public final class RegistryClient {
     }
   }
 
-  private static RegistryResponse tryBothSchemes(FindLatest request, Path root, JsonNode info)
+  private static RegistryResponse tryBothSchemes(
+      ImageReference image,
+      Optional<RegistryCredential> credential,
+      Query query,
+      Path root,
+      JsonNode info)
       throws IOException, GeneralSecurityException {
-    RegistryHost registry = request.image().registry();
+    RegistryHost registry = image.registry();
     var tls = socketFactory(root.resolve("etc/docker/certs.d").resolve(registry.value()));
     try {
-      return new RegistryClient(request, "https", tls).latest();
+      return query.run(new RegistryClient(image, credential, "https", tls));
     } catch (SSLException | SocketException e) {
       if (e.getCause() instanceof CertificateException
           || !isInsecure(registry, info.path("RegistryConfig"))) {
         throw e;
       }
-      return new RegistryClient(request, "http", tls).latest();
+      return query.run(new RegistryClient(image, credential, "http", tls));
     }
   }
 
@@ -190,13 +228,14 @@ public final class RegistryClient {
     return Optional.of(context.getSocketFactory());
   }
 
-  private static RegistryResponse failure(Throwable error, FindLatest request) {
+  private static RegistryResponse failure(
+      Throwable error, Optional<RegistryCredential> credential) {
     Cause cause =
         switch (error) {
           case RegistryStatusException response ->
               switch (response.status) {
                 case 401, 403 ->
-                    request.credential().isPresent() ? Cause.LOGIN_REJECTED : Cause.LOGIN_REQUIRED;
+                    credential.isPresent() ? Cause.LOGIN_REJECTED : Cause.LOGIN_REQUIRED;
                 case 404 -> Cause.NOT_FOUND;
                 case 429 -> Cause.RATE_LIMITED;
                 default -> Cause.OTHER;
@@ -215,10 +254,10 @@ public final class RegistryClient {
     return new RegistryResponse.Failed(cause, detail);
   }
 
-  RegistryResponse latest() throws IOException {
-    String tag = request.image().tag();
-    if (request.policy().canChangeTag(tag)) {
-      tag = newestTag(tag);
+  RegistryResponse latest(UpdatePolicy policy) throws IOException {
+    String tag = image.tag();
+    if (policy.canChangeTag(tag)) {
+      tag = newestTag(policy, tag);
     }
     HttpURLConnection response = send("HEAD", repository.resolve("manifests/" + tag));
     String digest = response.getHeaderField("Docker-Content-Digest");
@@ -226,11 +265,40 @@ public final class RegistryClient {
     if (digest == null) {
       throw new ProtocolException("the response has no digest");
     }
-    return new RegistryResponse.Latest(request.image().withTag(tag).withDigest(digest));
+    return new RegistryResponse.Latest(image.withTag(tag).withDigest(digest));
+  }
+
+  /** The platforms of an image are built from one file, so any Linux one will do. */
+  RegistryResponse config() throws IOException {
+    JsonNode manifest = json("manifests", image.digest().orElseThrow());
+    if (manifest.has("manifests")) {
+      JsonNode entry =
+          manifest
+              .path("manifests")
+              .valueStream()
+              .filter(it -> it.at("/platform/os").asText().equals("linux"))
+              .findFirst()
+              .orElseThrow(() -> new ProtocolException("the image has no Linux platform"));
+      manifest = json("manifests", entry.path("digest").asText());
+    }
+    return DockerRegistryApi.described(
+        json("blobs", manifest.at("/config/digest").asText()).path("config"));
+  }
+
+  private JsonNode json(String kind, String digest) throws IOException {
+    if (!digest.matches("sha(256|512):[0-9a-f]+")) {
+      throw new ProtocolException("the manifest has an invalid digest");
+    }
+    HttpURLConnection response = send("GET", repository.resolve(kind + "/" + digest));
+    try (InputStream body = response.getInputStream()) {
+      return DockerApiClient.JSON.readTree(body.readNBytes(MAX_JSON_BYTES));
+    } finally {
+      response.disconnect();
+    }
   }
 
   /** Reads one tag at a time, because a repository can have tens of thousands. */
-  private String newestTag(String current) throws IOException {
+  private String newestTag(UpdatePolicy policy, String current) throws IOException {
     String newest = current;
     URI page = repository.resolve("tags/list?n=1000");
     for (int count = 0; count < MAX_PAGES; count++) {
@@ -239,7 +307,7 @@ public final class RegistryClient {
         while (parser.nextToken() != null) {
           if (parser.currentToken() == JsonToken.VALUE_STRING
               && parser.getParsingContext().inArray()) {
-            newest = request.policy().newer(newest, parser.getText());
+            newest = policy.newer(newest, parser.getText());
           }
         }
       }
@@ -280,7 +348,7 @@ public final class RegistryClient {
 
   /** Like Docker, sends the password to the token server that the registry names. */
   private String authenticate(String challenge) throws IOException {
-    Optional<String> basic = request.credential().map(login -> "Basic " + login.basicAuth());
+    Optional<String> basic = credential.map(login -> "Basic " + login.basicAuth());
     if (!challenge.toLowerCase(Locale.ROOT).startsWith("bearer")) {
       return basic.orElseThrow(() -> new RegistryStatusException(401));
     }
@@ -289,7 +357,7 @@ public final class RegistryClient {
         "service=%s&scope=repository:%s:pull"
             .formatted(
                 URLEncoder.encode(parameter(challenge, "service"), StandardCharsets.UTF_8),
-                request.image().repository());
+                image.repository());
     HttpURLConnection response =
         open("GET", URI.create(realm + (realm.contains("?") ? "&" : "?") + query), basic);
     try {

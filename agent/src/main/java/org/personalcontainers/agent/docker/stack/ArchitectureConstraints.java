@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
@@ -16,9 +15,9 @@ import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.image.ImageDetails;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.plan.PlacementConstraints;
-import org.personalcontainers.core.spec.SortedCopies;
 
 /**
  * Keeps services off the nodes whose architecture their image lacks. The Docker CLI does this only
@@ -28,16 +27,6 @@ import org.personalcontainers.core.spec.SortedCopies;
  */
 record ArchitectureConstraints(
     DockerApiClient api, Function<String, Optional<RegistryResponse>> manifests) {
-  /** The platforms that each kernel architecture can run, the native one first. */
-  static final SortedMap<String, List<String>> PLATFORMS =
-      SortedCopies.copy(
-          new TreeMap<>(
-              Map.of(
-                  "x86_64", List.of("linux/amd64", "linux/386"),
-                  "aarch64", List.of("linux/arm64", "linux/arm"),
-                  "armv7l", List.of("linux/arm"),
-                  "riscv64", List.of("linux/riscv64"))));
-
   /** The packages exist only for these. */
   private static final List<String> SUPPORTED = List.of("aarch64", "x86_64");
 
@@ -71,7 +60,9 @@ record ArchitectureConstraints(
         && !platforms.isEmpty()) {
       List<String> excluded =
           SUPPORTED.stream()
-              .filter(it -> Collections.disjoint(PLATFORMS.getOrDefault(it, List.of()), platforms))
+              .filter(it ->
+                  Collections.disjoint(
+                      ImageDetails.PLATFORMS.getOrDefault(it, List.of()), platforms))
               .toList();
       return !excluded.isEmpty() && hasNodeOtherThan(excluded)
           ? excluded.stream().map(EXCLUDE::concat).toList()

@@ -23,7 +23,7 @@ public final class DockerVolumeReader {
   /** Docker reads the size of every file in the volumes. */
   private static final Duration SIZE_TIMEOUT = Duration.ofSeconds(12);
 
-  private static final String ANONYMOUS_LABEL = "com.docker.volume.anonymous";
+  static final String ANONYMOUS_LABEL = "com.docker.volume.anonymous";
 
   private final DockerApiClient api;
 

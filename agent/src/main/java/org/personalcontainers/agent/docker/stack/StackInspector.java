@@ -180,7 +180,11 @@ public final class StackInspector {
     // The error of an earlier task would make a long crash recovery look like a failure.
     boolean isRecovering =
         counted.status().isStartingDatabase() && !service.status().rollout().hasFailed();
-    boolean hasFailed = isCrashLoop || (!counted.status().isHealthy() && !isRecovering);
+    boolean hasFailed =
+        isCrashLoop
+            || (!counted.status().isHealthy()
+                && !isRecovering
+                && !errors.isRestartAfterBoot(service));
     boolean hasCompleted =
         !service.isGlobal() && counted.status().desired() < service.status().desired();
     return hasFailed || hasCompleted

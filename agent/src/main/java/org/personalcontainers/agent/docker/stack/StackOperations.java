@@ -418,8 +418,10 @@ public final class StackOperations {
     }
 
     private CompletableFuture<String> resolve(String image, List<RegistryCredential> credentials) {
-      // An image with a digest is inspected too, for its platforms.
+      // An image with a digest is inspected too, unless its platforms are known.
       return PushedImage.isPushed(image)
+              || (image.contains("@")
+                  && registry.lastResult(image).orElse(null) instanceof RegistryResponse.Manifest)
           ? CompletableFuture.completedFuture(image)
           : digest(image, RegistryCredential.find(credentials, image))
               .thenApply(resolved ->

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.image.ImageDetails;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.image.RegistryResponse;
@@ -55,6 +56,23 @@ public final class TaskErrors {
     return latestFailure(service)
         .map(task -> describe(task, service))
         .or(() -> updateMessage(service).map(TaskError::of));
+  }
+
+  /**
+   * Returns whether the last task has only ended with its node. Docker gives such a container the
+   * exit code 255. A program that exits with it by itself is reported as a crash loop.
+   */
+  boolean isRestartAfterBoot(SwarmStackService service) {
+    List<JsonNode> tasks = byService.getOrDefault(service.id(), List.of());
+    return service.status().rollout() == Rollout.STEADY
+        && tasks.stream()
+            .anyMatch(task ->
+                task.at("/Status/State")
+                    .asText()
+                    .matches("assigned|accepted|preparing|ready|starting"))
+        && latestFailure(service)
+            .filter(task -> task.at("/Status/ContainerStatus/ExitCode").asInt() == 255)
+            .isPresent();
   }
 
   /** Returns the ID of the container that {@link #latestError} is about. */
@@ -300,8 +318,7 @@ public final class TaskErrors {
           .filter(node -> node.path("ID").equals(task.path("NodeID")))
           .findFirst()
           .map(node ->
-              ArchitectureConstraints.PLATFORMS.get(
-                  node.at("/Description/Platform/Architecture").asText()))
+              ImageDetails.PLATFORMS.get(node.at("/Description/Platform/Architecture").asText()))
           .filter(supported -> Collections.disjoint(supported, manifest.platforms()))
           .map(supported ->
               "wrong architecture: the image is for %s, but the node is %s; use another image, or build it with: docker buildx build --platform %2$s"

@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -93,7 +94,11 @@ class RegistryClientTest {
         new RegistryRequest.FindLatest(
             new ImageReference(host + "/blog:" + tag), UpdatePolicy.PATCH, Optional.of(login));
     return RegistryClient.withTimeout(
-        request, new RegistryClient(request, "http", Optional.empty())::latest);
+        request.credential(),
+        Duration.ofSeconds(22),
+        () ->
+            new RegistryClient(request.image(), request.credential(), "http", Optional.empty())
+                .latest(request.policy()));
   }
 
   @Test
@@ -165,7 +170,12 @@ class RegistryClientTest {
 
       RegistryResponse response =
           RegistryClient.withTimeout(
-              request, new RegistryClient(request, "http", Optional.empty())::latest);
+              request.credential(),
+              Duration.ofSeconds(22),
+              () ->
+                  new RegistryClient(
+                          request.image(), request.credential(), "http", Optional.empty())
+                      .latest(request.policy()));
 
       assertInstanceOf(RegistryResponse.Failed.class, response);
       assertEquals(List.of(), requests);

@@ -37,6 +37,7 @@ public record OperationList(List<Item> operations) {
     VERIFY_VOLUME,
     RESOLVE_VOLUME,
     PREPARE_VOLUME,
+    PULL_IMAGES,
     SHUT_DOWN,
     SELF_TEST;
 
@@ -57,6 +58,7 @@ public record OperationList(List<Item> operations) {
    * @param stack the stack that it works on
    * @param finishedParts the parts that a running backup or restore has completed
    * @param deletes the data that it deletes
+   * @param next the operation that continues its work
    */
   public record Item(
       OperationId id,
@@ -75,7 +77,8 @@ public record OperationList(List<Item> operations) {
       String hash,
       Optional<StackName> stack,
       @StoredDefault("[]") List<String> finishedParts,
-      @StoredDefault("[]") List<DataLocation> deletes) {
+      @StoredDefault("[]") List<DataLocation> deletes,
+      Optional<OperationId> next) {
     public Item {
       waiting = List.copyOf(waiting);
     }

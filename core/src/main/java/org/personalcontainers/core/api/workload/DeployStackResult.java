@@ -24,6 +24,8 @@ import org.personalcontainers.core.spec.StackName;
  * @param passwords the passwords that this deployment generated; never set by a dry run
  * @param resetsApp true if omitted settings of an app are reset; clients ask for confirmation
  * @param backup the operation that backs up the stack, and then makes this deployment
+ * @param pull the operation that pulls the new images, and then continues with the backup or this
+ *     deployment
  * @param summary set only when a compose file is deployed
  */
 public record DeployStackResult(
@@ -38,6 +40,7 @@ public record DeployStackResult(
     Optional<SortedMap<VariableName, String>> passwords,
     Optional<Boolean> resetsApp,
     Optional<OperationId> backup,
+    Optional<OperationId> pull,
     Optional<DeploymentSummary> summary) {
   public DeployStackResult {
     mounts = List.copyOf(mounts);
@@ -66,13 +69,14 @@ public record DeployStackResult(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
   public DeployStackResult withMounts(List<BindMapping> newMounts) {
     return new DeployStackResult(
         stack, outcome, content, services, notices, diff, newMounts, storage, passwords, resetsApp,
-        backup, summary);
+        backup, pull, summary);
   }
 
   public DeployStackResult withStorage(
@@ -89,6 +93,7 @@ public record DeployStackResult(
         passwords,
         resetsApp,
         backup,
+        pull,
         Optional.of(newSummary));
   }
 
@@ -105,6 +110,7 @@ public record DeployStackResult(
         passwords,
         resetsApp,
         backup,
+        pull,
         summary);
   }
 
@@ -121,13 +127,15 @@ public record DeployStackResult(
         Optional.of(generated),
         resetsApp,
         backup,
+        pull,
         summary);
   }
 
-  public DeployStackResult withBackup(Optional<OperationId> operation) {
+  public DeployStackResult withOperations(
+      Optional<OperationId> newPull, Optional<OperationId> newBackup) {
     return new DeployStackResult(
         stack, outcome, content, services, notices, diff, mounts, storage, passwords, resetsApp,
-        operation, summary);
+        newBackup, newPull, summary);
   }
 
   public DeployStackResult withAppReset() {
@@ -143,6 +151,7 @@ public record DeployStackResult(
         passwords,
         Optional.of(true),
         backup,
+        pull,
         summary);
   }
 

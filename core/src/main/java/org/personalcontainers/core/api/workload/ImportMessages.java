@@ -18,12 +18,14 @@ public final class ImportMessages {
    * @param exists whether the cluster has a stack of this name
    * @param pulling the images that a reachable node is still pulling
    * @param pullErrors the cause for each image that no node can pull
+   * @param finishedAttempt the attempt that has copied the data of this stack
    */
   public record Status(
       Optional<String> source,
       boolean exists,
       List<ImageReference> pulling,
-      SortedMap<String, String> pullErrors) {
+      SortedMap<String, String> pullErrors,
+      Optional<String> finishedAttempt) {
     public Status {
       pulling = List.copyOf(pulling);
       pullErrors = SortedCopies.copy(pullErrors);

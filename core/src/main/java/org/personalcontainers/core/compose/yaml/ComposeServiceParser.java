@@ -89,7 +89,6 @@ final class ComposeServiceParser {
             parseAll(node.child("volumes"), item -> mount(node, item)),
             parseAll(node.child("env_file"), this::envFile),
             HostAccessKeys.read(node));
-    persistence.checkMounts(node, resources.mounts());
     ComposeService.References referenced =
         new ComposeService.References(
             referencedNames(node, Section.NETWORKS),

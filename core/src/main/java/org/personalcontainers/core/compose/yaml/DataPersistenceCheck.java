@@ -54,28 +54,9 @@ record DataPersistenceCheck(ComposeDiagnostics diagnostics) {
     }
   }
 
-  /**
-   * Warns about database images without mounts, because the volume that the image declares is
-   * anonymous too.
-   */
-  void checkMounts(ComposeNode service, List<ServiceMount> mounts) {
-    if (mounts.isEmpty()) {
-      database(service)
-          .ifPresent(found ->
-              diagnostics.warn(
-                  service.child("image").orElseThrow(),
-                  found.name() + " has no volume, so its data is deleted with its container",
-                  "mount a named volume at its data directory"));
-    }
-  }
-
   /** Returns the name of the database that keeps its data in this mount. */
   static Optional<String> databaseIn(String image, String target) {
     return database(image).filter(found -> found.storesDataIn(target)).map(Database::name);
-  }
-
-  private static Optional<Database> database(ComposeNode service) {
-    return service.textAt("image").flatMap(DataPersistenceCheck::database);
   }
 
   private static Optional<Database> database(String image) {

@@ -72,11 +72,8 @@ public final class DatabaseDefaults {
     for (ComposeService service : file.services().values()) {
       String name = service.name().value();
       ComposeNode node = ComposeNode.root(file).descendant("services", name).orElseThrow();
-      Optional<DatabaseEngine> engine = BackupLabels.of(service).database();
-      if (engine.isEmpty()
-          || !runsServer(node, engine.get())
-          || new RenderedServices(file).runsOnce(service.name())
-          || isDatabase(file, service.name())) {
+      Optional<DatabaseEngine> engine = server(file, service);
+      if (engine.isEmpty() || isDatabase(file, service.name())) {
         continue;
       }
       if (!isHealthcheckDisabled(node)) {
@@ -102,6 +99,16 @@ public final class DatabaseDefaults {
         configs,
         file.secrets(),
         file.values());
+  }
+
+  /** Returns the database whose server the service runs. */
+  static Optional<DatabaseEngine> server(ComposeFile file, ComposeService service) {
+    ComposeNode node =
+        ComposeNode.root(file).descendant("services", service.name().value()).orElseThrow();
+    return BackupLabels.of(service)
+        .database()
+        .filter(engine ->
+            runsServer(node, engine) && !new RenderedServices(file).runsOnce(service.name()));
   }
 
   /** The same images also run clients, such as a migration or a dump, which never listen. */

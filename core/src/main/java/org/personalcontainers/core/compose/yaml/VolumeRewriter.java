@@ -139,24 +139,10 @@ public final class VolumeRewriter {
     items.set(mount.index(), withSource(items.get(mount.index()), source, parsed));
     List<ServiceMount> mounts = new ArrayList<>(service.resources().mounts());
     mounts.set(mount.index(), parsed);
-    var resources =
-        new ComposeService.Resources(
-            service.resources().ports(),
-            mounts,
-            service.resources().envFiles(),
-            service.resources().hostAccess());
     return file.with(
         updateService(
             file.document(), mount, tree -> LocalBindRewriter.withList(tree, "volumes", items)),
-        SortedCopies.with(
-            file.services(),
-            service.name(),
-            new ComposeService(
-                service.name(),
-                service.image(),
-                resources,
-                service.references(),
-                service.metadata())));
+        SortedCopies.with(file.services(), service.name(), service.withMounts(mounts)));
   }
 
   /** Drops all options except read-only, because they belong to the former type of the mount. */

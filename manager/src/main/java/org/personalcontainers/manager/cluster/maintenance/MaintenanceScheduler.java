@@ -38,7 +38,7 @@ import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.monitoring.health.MaintenanceRecord;
-import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 

@@ -9,6 +9,7 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationScope;
@@ -43,13 +44,32 @@ public record OperationService(ApiContext context) {
         EventType.OPERATION_STARTED,
         state -> {
           OperationTask task = prepare.apply(state);
-          checkNoConflict(state, task.scope());
-          return state
+          ClusterState released = withoutHolds(state, task);
+          checkNoConflict(released, task.scope());
+          return released
               .ledger()
               .operations()
               .withStarted(task, request.actor(), state.ledger().revision());
         },
         operations -> operations.all().getLast());
+  }
+
+  /** A volume stays prepared for some time after a copy. That must not delay its deletion. */
+  private ClusterState withoutHolds(ClusterState state, OperationTask task) {
+    ClusterState result = state;
+    for (Operation operation : state.ledger().operations().running()) {
+      if (task instanceof OperationTask.DeleteData deletion
+          && operation.task() instanceof OperationTask.PrepareVolume hold
+          && deletion.locations().contains(new DataLocation.Block(hold.name()))) {
+        result =
+            result.withFinished(
+                operation,
+                Operation.State.SUCCEEDED,
+                "the volume is being deleted",
+                context.clock().instant());
+      }
+    }
+    return result;
   }
 
   /** Throws if a running operation overlaps the scope. */

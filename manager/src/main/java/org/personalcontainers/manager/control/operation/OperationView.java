@@ -46,6 +46,7 @@ public record OperationView(Ledger ledger, Plan plan) {
       case OperationTask.VerifyCopies _ -> OperationList.Kind.VERIFY_VOLUME;
       case OperationTask.ResolveCopies _ -> OperationList.Kind.RESOLVE_VOLUME;
       case OperationTask.PrepareVolume _ -> OperationList.Kind.PREPARE_VOLUME;
+      case OperationTask.PullImages _ -> OperationList.Kind.PULL_IMAGES;
       case OperationTask.ShutDown _ -> OperationList.Kind.SHUT_DOWN;
       case OperationTask.SelfTest _ -> OperationList.Kind.SELF_TEST;
       case OperationTask.Rebalance _ -> OperationList.Kind.REBALANCE;
@@ -114,6 +115,9 @@ public record OperationView(Ledger ledger, Plan plan) {
         operation.task() instanceof OperationTask.Backup task
             ? task.progress().map(BackupProgress::finishedParts).orElse(List.of())
             : List.of(),
-        operation.task() instanceof OperationTask.DeleteData task ? task.locations() : List.of());
+        operation.task() instanceof OperationTask.DeleteData task ? task.locations() : List.of(),
+        operation.task() instanceof OperationTask.PullImages task
+            ? task.backup()
+            : Optional.empty());
   }
 }

@@ -41,6 +41,7 @@ public final class Planner {
           NamedVolumePlanner::plan,
           BackupPlanner::plan,
           MaintenancePlanner::plan,
+          ImagePullPlanner::plan,
           new SelfTestPlanner(),
           new VolumeDeletionPlanner(),
           new GlusterPlanner(),

@@ -50,7 +50,7 @@ import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.certificates.RequiredCertificates;
-import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.HttpProbe;

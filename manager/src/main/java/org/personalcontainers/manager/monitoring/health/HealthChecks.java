@@ -49,6 +49,7 @@ final class HealthChecks {
           new DatabaseHealthCheck(),
           new ServiceHealthCheck(),
           DatabaseHealthCheck::addConsequences,
+          new ImageHealthCheck(),
           new FailoverHealthCheck(),
           new JobHealthCheck(),
           new SourceHealthCheck(),

@@ -47,7 +47,7 @@ public final class BackupBrowser {
   public FileListing list(String path) {
     if (path.isEmpty()) {
       Stream<FileListing.Entry> parts =
-          manifest.parts().stream()
+          parts(manifest)
               .filter(saved -> saved.snapshot().isPresent())
               .map(saved -> {
                 boolean isDump = saved.part().dump().isPresent();
@@ -76,6 +76,11 @@ public final class BackupBrowser {
       }
     }
     return new FileListing(List.copyOf(entries.values()), truncated);
+  }
+
+  private static Stream<SavedPart> parts(BackupManifest manifest) {
+    return manifest.parts().stream()
+        .flatMap(saved -> Stream.concat(Stream.of(saved), saved.besideAsPart().stream()));
   }
 
   private static FileListing.Entry entry(String path, boolean isFile, Optional<Long> bytes) {
@@ -107,7 +112,7 @@ public final class BackupBrowser {
 
   static Place find(BackupManifest manifest, String path) {
     String plain = path.replaceFirst("/$", "");
-    return manifest.parts().stream()
+    return parts(manifest)
         .filter(saved ->
             saved.snapshot().isPresent() && (plain + "/").startsWith(saved.part().name() + "/"))
         .max(Comparator.comparingInt(saved -> saved.part().name().length()))

@@ -256,7 +256,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
     return new BackupStatus.Success(
         now,
         Math.max(0, Duration.between(progress.startedAt(), now).toSeconds()),
-        parts.stream().mapToLong(SavedPart::bytes).sum(),
+        parts.stream().mapToLong(SavedPart::savedBytes).sum(),
         BackupResults.of(progress.results(), BackupResult.Tested.class).stream()
             .anyMatch(BackupResult.Tested::sampled),
         warnings);

@@ -48,6 +48,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.Attribution;
 import org.personalcontainers.manager.workload.deploy.StackImport;
 import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
@@ -183,6 +184,9 @@ final class BackupJobList {
     // A stack that is stopped must not be started during the copy, and may still be stopping.
     boolean stops =
         stack.isPresent() && !covered.parts().isEmpty() && (covered.stops() || !isRunning());
+    if (stops) {
+      ImageVolumeCheck.of(context, stack.orElseThrow(), current).requireNoData();
+    }
     save(covered.parts(), reason, stops);
     return progress(stops, currentVolumes());
   }

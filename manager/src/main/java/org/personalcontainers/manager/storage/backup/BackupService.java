@@ -57,6 +57,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.history.NodeYamlEditor;
 import org.personalcontainers.manager.workload.deploy.StackImport;
 import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.StackData;
@@ -490,6 +491,9 @@ public record BackupService(ApiContext context) {
           "stack \"" + stack.orElseThrow() + "\" exists already",
           "choose another name, or remove that stack");
     }
+    stack.ifPresent(name ->
+        ImageVolumeCheck.of(context, name, new StackUpdater(context, name).effectiveRevision())
+            .requireNoData());
     BackupJobList.Restoration restoration = jobs.restoration(manifest, id, request.actor());
     boolean replaces = jobs.isDeployed() || !jobs.existing(restoration).isEmpty();
     var action =

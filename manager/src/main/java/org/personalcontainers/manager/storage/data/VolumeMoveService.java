@@ -34,6 +34,8 @@ import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
@@ -130,6 +132,9 @@ public record VolumeMoveService(ApiContext context) {
       if (target.equals(source)) {
         throw refuse("it is there already", "choose another node or kind");
       }
+      ImageVolumeCheck.of(
+              context, use.stack(), new StackUpdater(context, use.stack()).effectiveRevision())
+          .requireNoData();
       List<Copy> copies =
           first.equals(last)
               ? List.of(new Copy(first, source, target))

@@ -98,6 +98,15 @@ public record VolumePlacement(
         _ -> Map.of());
   }
 
+  /** Adds the records of the volumes that have none. */
+  public VolumePlacement withDefaults(List<VolumePins.Entry> more) {
+    Stream<VolumePins.Entry> added =
+        more.stream()
+            .filter(it -> records.stream().noneMatch(old -> old.volume().equals(it.volume())));
+    return new VolumePlacement(
+        input, Stream.concat(records.stream(), added).toList(), existing, isAbsent, measure);
+  }
+
   /** Returns why the cluster cannot create block volumes, or empty if it can. */
   public static Optional<String> blockVolumeObstacle(PlanningInput input) {
     StorageSpec storage = input.spec().storage();

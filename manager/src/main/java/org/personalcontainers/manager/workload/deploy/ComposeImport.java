@@ -196,9 +196,11 @@ public record ComposeImport(ApiContext context, StackName name) {
 
   public NoBody finish(RequestContext request) throws InterruptedException {
     PendingImport attempt = required(request);
-    context.change(state -> {
+    context.changeReadingStore(state -> {
       requireCurrent(state, name, attempt);
-      return new Proposal.Accepted(state.withImport(name, Optional.empty()));
+      return new Proposal.Accepted(
+          state.withImport(name, Optional.empty()),
+          List.of(StackRepository.of(context).writeFinishedImport(name, attempt)));
     });
     return NoBody.INSTANCE;
   }
@@ -231,7 +233,8 @@ public record ComposeImport(ApiContext context, StackName name) {
         context.state().pendingImport(name).map(PendingImport::source),
         new StackStateLookup(context, name).currentContent().isPresent(),
         pulling,
-        errors);
+        errors,
+        StackRepository.of(context).finishedImport(name).map(PendingImport::attempt));
   }
 
   /** Returns the images that the nodes pull while the source still runs. */

@@ -25,11 +25,13 @@ import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
+import org.personalcontainers.core.compose.yaml.ImageVolumes;
 import org.personalcontainers.core.compose.yaml.ImportedImages;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
 import org.personalcontainers.core.compose.yaml.LoginLabels;
@@ -38,6 +40,7 @@ import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.compose.yaml.StackNetworks;
+import org.personalcontainers.core.image.StackImages;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -57,11 +60,13 @@ import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
+import org.personalcontainers.manager.workload.stack.MountStorageView;
 import org.personalcontainers.manager.workload.stack.RequestFiles;
 import org.personalcontainers.manager.workload.stack.StackFileRepository;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /**
  * Parses and validates a submitted compose file.
@@ -69,16 +74,39 @@ import org.personalcontainers.manager.workload.stack.StackRevision;
  * @param repository the repository that will store it
  * @param specSettings the stack's settings from cluster.yml
  * @param previous the stack's previous revision
+ * @param images what is known about the images
  */
 public record DeployRequestParser(
     StackRepository repository,
     StackName name,
     SpecStackSettings specSettings,
     Optional<StackRevision> previous,
-    VolumePlacement placement) {
+    VolumePlacement placement,
+    StackImages images) {
   /** Leaves room for the encryption overhead. */
   private static final int MAX_REVISION_BYTES =
       DocumentSet.MAX_DOCUMENT_BYTES - StoreEncryption.OVERHEAD;
+
+  /** Creates a parser that knows the images of the previous revision. */
+  public DeployRequestParser(
+      StackRepository repository,
+      StackName name,
+      SpecStackSettings specSettings,
+      Optional<StackRevision> previous,
+      VolumePlacement placement) {
+    this(
+        repository,
+        name,
+        specSettings,
+        previous,
+        placement,
+        previous.map(StackRevision::imageDetails).orElse(StackImages.NONE));
+  }
+
+  DeployRequestParser with(StackImages details, List<VolumePins.Entry> pins) {
+    return new DeployRequestParser(
+        repository, name, specSettings, previous, placement.withDefaults(pins), details);
+  }
 
   /**
    * A valid, deployable stack revision.
@@ -140,25 +168,25 @@ public record DeployRequestParser(
         IpvsFallback.Result routed =
             withIpvsFallback(StackNetworks.resolveEncryption(file, withoutIpsec, unencrypted::add));
         checkReplicas(file, new RenderedServices(routed.file()), spec);
-        boolean isOwned = StackOwnership.read(repository.documents()).of(name).isPresent();
-        ComposeFile limited =
-            isOwned ? ComposeYaml.withoutRawSockets(routed.file()) : routed.file();
+        ComposeFile limited = withOwnerLimits(routed.file());
         StackEdit.Input input =
             edit.map(base -> base.withFiles(request, limited))
                 .orElseGet(() -> new StackEdit.Input(request, limited));
         RequestFiles files = new RequestFiles(input.request());
         ComposeFile onNodes = binds.rewrite(input.file(), input.request(), files, previous);
+        ImageVolumes.Kept kept = keepImageVolumes(onNodes);
         VolumePlacement.Placed placed =
-            placement.place(name, onNodes, previous, binds.withoutContent());
+            placement.place(name, kept.file(), previous, binds.withoutContent());
         yield new Parsed(
             render(
-                input.request(),
-                withIngress(withLogin(placed.file(), spec)),
-                files,
-                VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
-                attribution,
-                binds,
-                largeFiles),
+                    input.request(),
+                    withIngress(withLogin(placed.file(), spec)),
+                    files,
+                    VariableValues.merge(passwords.values(), valuesToStore(request, settingValues)),
+                    attribution,
+                    binds,
+                    largeFiles)
+                .withImageDetails(kept.images()),
             Stream.of(
                     warnings(request, warnings),
                     unencrypted,
@@ -186,6 +214,25 @@ public record DeployRequestParser(
             .isPresent()
         ? ComposeYaml.parseStored(request.file(), request.text(), values)
         : ComposeYaml.parse(request.file(), request.text(), values);
+  }
+
+  private ComposeFile withOwnerLimits(ComposeFile file) {
+    boolean isOwned = StackOwnership.read(repository.documents()).of(name).isPresent();
+    return isOwned ? ComposeYaml.withoutRawSockets(file) : file;
+  }
+
+  private ImageVolumes.Kept keepImageVolumes(ComposeFile file) {
+    return FormValues.field(
+        "image",
+        () ->
+            new ImageVolumes(file, images, StorageChoices.of(file.values()))
+                .keep(
+                    name,
+                    mount -> MountStorageView.sharedVolume(placement.input(), mount).isPresent(),
+                    volume ->
+                        previous.isPresent()
+                            && placement.records().stream()
+                                .anyMatch(it -> it.volume().equals(volume))));
   }
 
   private ComposeFile withLogin(ComposeFile file, ClusterSpec spec) {
@@ -260,7 +307,7 @@ public record DeployRequestParser(
     VariableName domain = SpecStackSettings.DOMAIN_VARIABLE;
     values.put(domain, new VariableValue.Plain(Objects.requireNonNull(variables.remove(domain))));
     SpecStackSettings others = new SpecStackSettings(specSettings.settings(), variables);
-    return new DeployRequestParser(repository, name, others, previous, placement)
+    return new DeployRequestParser(repository, name, others, previous, placement, images)
         .parse(
             new DeployStackRequest(
                 request.file(),

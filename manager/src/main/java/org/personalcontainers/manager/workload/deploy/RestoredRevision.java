@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.compose.SpecStackSettings;
+import org.personalcontainers.core.compose.yaml.ImageVolumes;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -34,7 +35,8 @@ record RestoredRevision(
    * lack of a file.
    */
   static RestoredRevision of(ApiContext context, StackName name, StackRevision target) {
-    StackRevision stored = target.withLoginOf(new StackUpdater(context, name).effectiveRevision());
+    Optional<StackRevision> current = new StackUpdater(context, name).effectiveRevision();
+    StackRevision stored = withKeptVolumesOf(target.withLoginOf(current), current);
     ClusterState state = context.state();
     SpecStackSettings settings =
         stored
@@ -49,6 +51,7 @@ record RestoredRevision(
     boolean mustRender =
         hasMoved
             || !stored.values().equals(target.values())
+            || !stored.imageDetails().equals(target.imageDetails())
             || stored.lacksIngressNetworks(name, state.stacks());
     if (settings.equals(stored.specSettings()) && !mustRender) {
       return new RestoredRevision(stored, false, Map.of(), List.of());
@@ -71,6 +74,19 @@ record RestoredRevision(
               .formatted(stored.number(), name);
       return new RestoredRevision(stored, false, Map.of(), List.of(warning));
     }
+  }
+
+  /** The data that a later revision has given a volume stays there. */
+  private static StackRevision withKeptVolumesOf(
+      StackRevision stored, Optional<StackRevision> current) {
+    StackRevision merged = stored.withImageDetails(stored.imageDetailsWithVolumesOf(current));
+    return !merged.equals(stored) && lacksKeptVolume(merged) ? merged : stored;
+  }
+
+  private static boolean lacksKeptVolume(StackRevision revision) {
+    ImageVolumes volumes = revision.imageVolumes();
+    return volumes.file().services().values().stream()
+        .anyMatch(it -> !volumes.toKeep(it).isEmpty());
   }
 
   /** Renders the stored file again, optionally with the local files that the revision contains. */

@@ -103,11 +103,7 @@ public record StackImport(
     }
     ClusterState state = context.state();
     SpecStackSettings settings = SpecStackSettings.of(state.spec(), name);
-    SortedMap<VariableName, VariableValue> values =
-        new TreeMap<>(
-            VariableValues.merge(stored.values(), stored.specSettings().values()).byName());
-    values.keySet().removeAll(stored.specSettings().variables().keySet());
-    values.keySet().removeAll(settings.values().byName().keySet());
+    SortedMap<VariableName, VariableValue> values = ownValues(stored, settings);
     StackUpdater updater = new StackUpdater(context, name);
     StackRepository repository = with(context, secrets);
     DeployRequestParser.Parsed parsed =
@@ -119,7 +115,8 @@ public record StackImport(
                         state.spec(), state.stacks(), name, text, new VariableValues(values))
                     .withSharedOf(stored.specSettings()),
                 updater.currentRevision(),
-                placement(context, name, manifest, stored))
+                placement(context, name, manifest, stored),
+                stored.imageDetailsWithVolumesOf(updater.effectiveRevision()))
             .parse(
                 new DeployStackRequest(stored.file(), text, values, stored.app() && !isCopy),
                 state.spec(),
@@ -130,6 +127,7 @@ public record StackImport(
         parsed
             .revision()
             .withOverrides(overrides(stored, manifest))
+            .withImageDetailsOf(stored)
             .withCause(StackRevision.CauseKind.ROLLBACK, "restore");
     AuthorizedRevision authorized =
         StackAuthorizer.asOwner(name, state, repository, context.planningInput(state))
@@ -142,6 +140,17 @@ public record StackImport(
         .flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack()))
         .ifPresent(warnings::add);
     return new StackImport(context, authorized, parsed.files(), secrets, warnings);
+  }
+
+  /** Returns the stored values that this cluster's settings do not replace. */
+  private static SortedMap<VariableName, VariableValue> ownValues(
+      StackRevision stored, SpecStackSettings settings) {
+    SortedMap<VariableName, VariableValue> values =
+        new TreeMap<>(
+            VariableValues.merge(stored.values(), stored.specSettings().values()).byName());
+    values.keySet().removeAll(stored.specSettings().variables().keySet());
+    values.keySet().removeAll(settings.values().byName().keySet());
+    return values;
   }
 
   private static String isolated(String text) {

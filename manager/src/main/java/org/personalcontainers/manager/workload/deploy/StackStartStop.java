@@ -12,6 +12,7 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
+import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -39,6 +40,7 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
    */
   private DeployStackResult stopRunning(DesiredStack.Running run, RequestContext apiRequest)
       throws InterruptedException {
+    ImageVolumeCheck.of(context, updater.name(), updater.effectiveRevision()).requireNoData();
     Optional<DesiredStack.Stopped> lastGood = updater.stillRunning().flatMap(this::stoppedAt);
     DesiredStack.Stopped stopped =
         lastGood.orElseGet(() -> new DesiredStack.Stopped(run.content(), run.settings()));

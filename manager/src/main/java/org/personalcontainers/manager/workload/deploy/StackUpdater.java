@@ -39,6 +39,7 @@ import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
 import org.personalcontainers.core.health.EventSubject;
+import org.personalcontainers.core.image.StackImages;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
@@ -69,6 +70,9 @@ import org.personalcontainers.manager.workload.check.RetainedDataWarnings;
 import org.personalcontainers.manager.workload.check.TraefikNameCheck;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
 import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.image.ImageLookup;
+import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
+import org.personalcontainers.manager.workload.image.RequiredPulls;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
@@ -107,10 +111,23 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       RequestContext apiRequest)
       throws InterruptedException {
     context.lastPass();
+    DeployRequestParser parser = parser(request, apiRequest);
     DeployRequestParser.Parsed parsed =
-        parser(request, apiRequest)
-            .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
+        parser.parse(request, context.state().spec(), context.attribution(apiRequest), edit);
     try {
+      // The lookup contacts the registries that the file names, so the file is authorized first.
+      validate(parsed.revision(), apiRequest);
+      ImageVolumeCheck volumes = ImageVolumeCheck.of(context, name, effectiveRevision());
+      StackImages images =
+          volumes.withFoundPaths(
+              new ImageLookup(context, name).forFile(parsed.revision(), effectiveRevision()),
+              parsed.revision());
+      if (!images.equals(parser.images())) {
+        parsed =
+            parser
+                .with(images, volumes.pins())
+                .parse(request, context.state().spec(), context.attribution(apiRequest), edit);
+      }
       return deploy(request, parsed, edit, setsEmail, check, apiRequest);
     } catch (ApiException e) {
       if (new IngressNetworkAssignments(StackRepository.of(context))
@@ -146,8 +163,8 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
         edit.map(base -> base.complete(parsed.revision()))
             .orElse(parsed.revision())
             .withOverrides(updated)
+            .withImageDetailsOf(parsed.revision())
             .withCause(apiRequest.cause().orElse(parsed.revision().cause()));
-    // The check can contact a registry that the file names, so the file is authorized first.
     validate(revision, apiRequest);
     PublishedPortCheck.validate(
         parsed.ports(),
@@ -455,7 +472,13 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
           scale.service(), ServiceOverride.ofRestore(revision.number()), ServiceOverride::after);
       allWarnings.add("service " + scale.describe() + "; this deployment replaces that change");
     }
-    return commit(revision.withOverrides(markers), allWarnings, apiRequest);
+    StackRevision next = revision.withOverrides(markers);
+    // The lookup contacts the registries that the revision names.
+    validate(next, apiRequest);
+    return commit(
+        next.withUsedImageDetails(new ImageLookup(context, name).complete(next)),
+        allWarnings,
+        apiRequest);
   }
 
   private List<ManualScale> manualScales() {
@@ -470,7 +493,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   }
 
   private DeployStackResult commit(
-      StackRevision revision, List<String> warnings, RequestContext apiRequest)
+      StackRevision revision, List<String> fileWarnings, RequestContext apiRequest)
       throws InterruptedException {
     boolean isImport = ComposeImport.requested(apiRequest).isPresent();
     if (!isImport) {
@@ -483,10 +506,17 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     boolean same =
         lookup.running().filter(run -> isSame(run, desired)).isPresent()
             && services.isEmpty()
-            && currentRevision()
-                .filter(current ->
-                    !current.specSettings().variables().equals(revision.specSettings().variables()))
-                .isEmpty();
+            && currentRevision().filter(current -> !hasSameSettings(current, revision)).isEmpty();
+    List<String> warnings = new ArrayList<>(fileWarnings);
+    ImageVolumeCheck volumes =
+        ImageVolumeCheck.of(context, name, effectiveRevision().filter(_ -> !same));
+    List<OperationTask.PullImages.Pull> pulls = new ArrayList<>();
+    if (!same) {
+      if (lookup.running().isPresent()) {
+        pulls.addAll(new RequiredPulls(context, name, revision).find(apiRequest.isDryRun()));
+      }
+      warnings.addAll(volumes.validate(revision));
+    }
     if (same || apiRequest.isDryRun()) {
       Outcome outcome = same ? Outcome.UNCHANGED : Outcome.DRY_RUN;
       return new DeployStackResult(
@@ -498,36 +528,68 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     // The database of a deployment that has not passed its health check may give no dump.
     boolean backsUp =
         wantsBackup && lookup.running().stream().allMatch(DesiredStack.Running::hasPassed);
-
-    AtomicReference<Optional<OperationId>> backup = new AtomicReference<>(Optional.empty());
-    context.changeReadingStore(state -> {
-      Proposal deployment = proposal(state, revision, desired, apiRequest);
-      if (!backsUp || deployment instanceof Proposal.Rejected) {
-        return deployment;
-      }
-      backup.set(Optional.of(state.ledger().operations().nextId()));
-      var action =
-          new BackupAction.BackUp(
-              Optional.of(name),
-              // A later rollback with data must not return to the version that this one leaves.
-              revision.causeKind() == StackRevision.CauseKind.ROLLBACK
-                  ? BackupAction.Reason.MANUAL
-                  : BackupAction.Reason.UPDATE,
-              Optional.of(revision.number()));
-      return new Proposal.Accepted(
-          state.withStarted(
-              new OperationTask.Backup(action),
-              context.attribution(apiRequest).by(),
-              context.clock().instant()),
-          pendingWrites(authorize(revision, apiRequest)));
-    });
-    List<String> allWarnings = new ArrayList<>(warnings);
+    Optional<OperationTask> first =
+        pulls.isEmpty()
+            ? Optional.of(backupBefore(revision)).filter(_ -> backsUp)
+            : Optional.of(new OperationTask.PullImages(name, pulls, backsUp, Optional.empty()));
+    volumes.saveData(revision);
+    Optional<OperationId> operation = store(revision, desired, first, apiRequest);
     if (wantsBackup && !backsUp) {
-      allWarnings.add(
+      warnings.add(
           reportSkippedBackup("its last deployment had not passed its health check", apiRequest));
     }
-    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, allWarnings)
-        .withBackup(Objects.requireNonNull(backup.get()));
+    return new DeployStackResult(name, Outcome.CHANGED, desired.content(), services, warnings)
+        .withOperations(
+            operation.filter(_ -> !pulls.isEmpty()), operation.filter(_ -> pulls.isEmpty()));
+  }
+
+  /** A plan that shows another path as temporary is stored, although no service changes. */
+  private static boolean hasSameSettings(StackRevision current, StackRevision next) {
+    return current.specSettings().variables().equals(next.specSettings().variables())
+        && current.temporaryImageVolumes().containsAll(next.temporaryImageVolumes());
+  }
+
+  /**
+   * Deploys the revision, or stores it as pending.
+   *
+   * @param first the work that must come before the deployment
+   * @return the operation that does that work
+   */
+  private Optional<OperationId> store(
+      StackRevision revision,
+      DesiredStack.Running desired,
+      Optional<OperationTask> first,
+      RequestContext apiRequest)
+      throws InterruptedException {
+    AtomicReference<Optional<OperationId>> started = new AtomicReference<>(Optional.empty());
+    context.changeReadingStore(state -> {
+      Proposal deployment = proposal(state, revision, desired, apiRequest);
+      if (first.isEmpty() || deployment instanceof Proposal.Rejected) {
+        return deployment;
+      }
+      started.set(Optional.of(state.ledger().operations().nextId()));
+      return new Proposal.Accepted(
+          state.withStarted(
+              first.get(), context.attribution(apiRequest).by(), context.clock().instant()),
+          pendingWrites(authorize(revision, apiRequest)));
+    });
+    return Objects.requireNonNull(started.get());
+  }
+
+  /** Returns the backup that deploys the pending revision when it has succeeded. */
+  public OperationTask backupOfPending() {
+    return backupBefore(StackRepository.of(context).pending(name).orElseThrow(this::notFound));
+  }
+
+  private OperationTask backupBefore(StackRevision revision) {
+    return new OperationTask.Backup(
+        new BackupAction.BackUp(
+            Optional.of(name),
+            // A later rollback with data must not return to the version that this one leaves.
+            revision.causeKind() == StackRevision.CauseKind.ROLLBACK
+                ? BackupAction.Reason.MANUAL
+                : BackupAction.Reason.UPDATE,
+            Optional.of(revision.number())));
   }
 
   private List<DocumentWrite> pendingWrites(AuthorizedRevision pending) {
@@ -563,9 +625,9 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
   }
 
   /**
-   * Returns the change that deploys the revision that has waited for a backup.
+   * Returns the change that deploys the revision that has waited for its images or a backup.
    *
-   * @param state without the backup's operation
+   * @param state without that operation
    */
   public Proposal deployPending(ClusterState state, String actor) {
     // A secret can have got another owner during the backup, so the owner gets no admin's rights.
@@ -735,6 +797,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
     List<DeployStackResult.Service> services = removedServices();
     ContentHash content = lookup.currentContent().orElse(ContentHash.of(new byte[0]));
     List<String> warnings = new ArrayList<>(stillInSpecWarnings());
+    warnings.addAll(ImageVolumeCheck.of(context, name, effectiveRevision()).removalWarnings());
     RetainedDataWarnings data = new RetainedDataWarnings(context.state().spec());
     Optional<StackRevision> withData = currentRevision().filter(last -> !data.of(last).isEmpty());
     withData.map(data::of).ifPresent(warnings::addAll);

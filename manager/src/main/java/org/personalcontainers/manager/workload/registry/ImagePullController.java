@@ -7,10 +7,15 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.StandbyImages;
+import org.personalcontainers.core.operation.Operation;
+import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
@@ -22,6 +27,7 @@ import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.workload.deploy.ComposeImport;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
@@ -100,6 +106,19 @@ public final class ImagePullController {
       List<ImageReference> imported,
       List<RegistryCredential> credentials) {
     Set<ImageReference> pulled = new LinkedHashSet<>(imported);
+    SortedMap<String, String> awaited = new TreeMap<>();
+    for (Operation operation : input.ledger().operations().running()) {
+      if (operation.task() instanceof OperationTask.PullImages task) {
+        for (OperationTask.PullImages.Pull pull : task.pulls()) {
+          if (pull.nodes().stream()
+              .anyMatch(node -> input.member(node).equals(Optional.of(member)))) {
+            pulled.add(pull.image());
+            // A later operation for the same image gets its own attempt if this one fails.
+            awaited.putIfAbsent(pull.image().value(), operation.id().value());
+          }
+        }
+      }
+    }
     Set<ImageReference> watched = new LinkedHashSet<>();
     List<SwarmNodeId> draining =
         input.spec().nodes().keySet().stream()
@@ -136,6 +155,7 @@ public final class ImagePullController {
         credentials.stream()
             .filter(login ->
                 pulled.stream().anyMatch(image -> image.registry().equals(login.registry())))
-            .toList());
+            .toList(),
+        awaited);
   }
 }

@@ -186,12 +186,20 @@ public final class ImageUpdateController {
                     context.clock().instant().plus(check.interval),
                     postponement().orElse(Instant.MIN)));
         return;
-      } else {
-        updater.deploy(
-            check.services.stream()
-                .collect(Collectors.toMap(service -> service, _ -> update.get())),
-            Optional.of(content),
-            REQUEST);
+      } else if (updater
+          .deploy(
+              check.services.stream()
+                  .collect(Collectors.toMap(service -> service, _ -> update.get())),
+              Optional.of(content),
+              REQUEST)
+          .pull()
+          .isPresent()) {
+        // The deployment that follows the pull replaces this check.
+        if (check.failures >= 2) {
+          reportFailure(
+              updater.name(), check, "the nodes cannot pull the image; see pcctl operation ls");
+        }
+        return;
       }
       check.failures = 0;
       schedule(check, check.interval, 0.2);

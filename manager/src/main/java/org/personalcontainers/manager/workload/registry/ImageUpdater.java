@@ -30,6 +30,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.workload.deploy.ServiceOverrider;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.StackStateLookup;
@@ -164,8 +165,12 @@ public record ImageUpdater(ApiContext context, StackName name) {
           request,
           EventType.IMAGE_UPDATED,
           EventSubject.Kind.STACK.named(name),
-          "updated stack %s (%s) to %s"
-              .formatted(name, NameListFormatter.format(List.copyOf(images.keySet())), text));
+          "%s stack %s (%s) to %s"
+              .formatted(
+                  result.pull().isPresent() ? "started to update" : "updated",
+                  name,
+                  NameListFormatter.format(List.copyOf(images.keySet())),
+                  text));
       if (replaced.isPresent() && !previous.isEmpty()) {
         overrider.recordImages(replaced.get(), previous);
       }

@@ -17,6 +17,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**

@@ -17,6 +17,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 
 /** Lists, stores and removes registry logins. {@link RegistryController} applies them. */
 public record RegistryLogins(ApiContext context) {
@@ -96,7 +97,7 @@ public record RegistryLogins(ApiContext context) {
         case NOT_FOUND ->
             ApiException.unprocessable(
                 registry + " is not an image registry", "check the host name and port");
-        case RATE_LIMITED, TLS, NETWORK, OTHER ->
+        case RATE_LIMITED, TLS, NETWORK, TIMED_OUT, OTHER ->
             ApiException.unprocessable(failed.problem(registry), failed.remedy(registry));
       };
     }

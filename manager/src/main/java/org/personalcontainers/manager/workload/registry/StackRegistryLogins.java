@@ -14,6 +14,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Keeps the stored logins equal to the {@code x-registry-login} keys of the running stacks. */

@@ -29,7 +29,7 @@ import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.TypedDocument;
-import org.personalcontainers.manager.workload.registry.RegistryLoginRecord;
+import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 

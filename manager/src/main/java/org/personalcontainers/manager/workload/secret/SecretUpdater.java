@@ -31,6 +31,8 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.store.secret.SecretRepository.StoredSecret;
+import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
@@ -72,6 +74,10 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     }
     checkQuota(stored, record);
     SecretRollout preview = SecretRollout.of(context, context.state(), name, record);
+    for (var stack : preview.redeployed().keySet()) {
+      ImageVolumeCheck.of(context, stack, new StackUpdater(context, stack).effectiveRevision())
+          .requireNoData();
+    }
     if (apiRequest.isDryRun()) {
       return preview.toResponse(Outcome.DRY_RUN);
     }

@@ -29,7 +29,6 @@ import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
-import org.personalcontainers.manager.workload.registry.ImageExistenceCheck;
 import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -158,7 +157,6 @@ record SourceStackDeployer(ApiContext context, SourceRecord source, StackName na
     if (failed.isPresent() && !source.isForced()) {
       throw new RolledBackException(failed.get().number());
     }
-    new ImageExistenceCheck(context, name, false).validate(next);
   }
 
   /** Returns the state of a deployment that has not passed its health check yet. */
@@ -175,7 +173,7 @@ record SourceStackDeployer(ApiContext context, SourceRecord source, StackName na
     if (revision.isEmpty()) {
       return stack.with(
           State.REJECTED,
-          "the backup before its deployment has failed or was canceled",
+          "the pull of its images, or the backup before it, has failed or was canceled",
           "see pcctl operation ls; " + retry);
     }
     if (revision.get().rollbackReason().isPresent()) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.storage.BackupStatus.NotCovered;
 import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
@@ -97,11 +98,8 @@ public final class BackupCoverage {
       Optional<BackupPart.Dump> dump =
           labels
               .database()
-              .filter(engine ->
-                  dumps
-                      && !optsOut
-                      && engine.isDataDirectory(
-                          source.target(), rendered.environment(service.name())))
+              .filter(
+                  engine -> dumps && !optsOut && holdsDatabase(source, engine, service, rendered))
               .map(engine ->
                   new BackupPart.Dump(service.name(), Optional.of(engine), labels.dump()));
       if (location.isPresent() && other.isEmpty() && !optsOut) {
@@ -136,6 +134,18 @@ public final class BackupCoverage {
               Optional.of(new BackupPart.Dump(service.name(), Optional.empty(), labels.dump()))));
     }
     return parts;
+  }
+
+  /** If a mount below this one has the database, this one has only other files. */
+  private static boolean holdsDatabase(
+      ServiceMount mount,
+      DatabaseEngine engine,
+      ComposeService service,
+      RenderedServices rendered) {
+    return service.resources().mounts().stream()
+        .filter(it -> engine.isDataDirectory(it.target(), rendered.environment(service.name())))
+        .max(Comparator.comparingInt(it -> it.target().length()))
+        .equals(Optional.of(mount));
   }
 
   /** Returns the {@link BackupPart#mount} of a mount. */

@@ -10,8 +10,8 @@ import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.SystemPaths;
-import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.VolumeLocation;
+import org.personalcontainers.core.compose.yaml.ImageVolumes;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -25,10 +25,9 @@ import org.personalcontainers.core.spec.VolumeSpec;
 /** Describes where a revision keeps the data of each mount. */
 public record MountStorageView(PlanningInput input, StackName stack) {
   public List<MountStorage> of(StackRevision revision) {
-    ComposeFile file = revision.renderedServices().file();
-    StorageChoices choices =
-        StorageChoices.of(
-            VariableValues.merge(revision.specSettings().values(), revision.values()));
+    ImageVolumes declared = revision.imageVolumes();
+    ComposeFile file = declared.file();
+    StorageChoices choices = declared.choices();
     List<MountStorage> all = new ArrayList<>();
     for (ComposeService service : file.services().values()) {
       for (int i = 0; i < service.resources().mounts().size(); i++) {
@@ -38,6 +37,7 @@ public record MountStorageView(PlanningInput input, StackName stack) {
                 .map(it -> describe(it, isOnOneNode(input, file, it, choices)))
                 .orElseGet(() -> unmanaged(service, mount)));
       }
+      declared.unmounted(service).forEach(path -> all.add(temporary(service, path)));
     }
     return all;
   }
@@ -51,13 +51,12 @@ public record MountStorageView(PlanningInput input, StackName stack) {
     return mount instanceof ServiceMount.HostBind(String source, String target, _)
         ? new MountStorage(
             service.name(), target, Kind.HOST, source, Optional.empty(), Optional.empty())
-        : new MountStorage(
-            service.name(),
-            mount.target(),
-            Kind.TEMPORARY,
-            "",
-            Optional.empty(),
-            Optional.of(false));
+        : temporary(service, mount.target());
+  }
+
+  private static MountStorage temporary(ComposeService service, String path) {
+    return new MountStorage(
+        service.name(), path, Kind.TEMPORARY, "", Optional.empty(), Optional.of(false));
   }
 
   /** Returns whether the service writes data to a path outside the cluster's volumes. */

@@ -112,6 +112,7 @@ public record StackData(ClusterState state, StackRepository repository) {
                         .anyMatch(
                             mount -> task.locations().stream().anyMatch(it -> reaches(mount, it)));
             case OperationTask.Backup task -> isOwn && task.changesStack();
+            case OperationTask.PullImages _ -> isOwn;
             default -> false;
           };
       if (conflicts) {

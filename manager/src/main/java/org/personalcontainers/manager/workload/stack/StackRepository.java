@@ -17,15 +17,18 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ClusterSecret;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -42,6 +45,9 @@ public record StackRepository(
     SortedMap<DocumentName, StoredDocument> documents,
     SortedMap<SecretName, ClusterSecret> secretOverrides) {
   private static final String PENDING_KIND = "stack-pending";
+  private static final String IMPORT_KIND = "stack-import";
+  private static final JsonCodec<PendingImport> IMPORT_CODEC =
+      JsonCodec.stored(PendingImport.class);
 
   /** The number of latest revisions that are kept, whatever their cause. */
   private static final int MAX_REVISIONS = 10;
@@ -334,10 +340,29 @@ public record StackRepository(
         .toList();
   }
 
-  /** Deletes all revisions of the stack. */
+  /** Returns the import that has created the stack and copied all its data. */
+  public Optional<PendingImport> finishedImport(StackName stack) {
+    return importDocument(stack).map(document -> IMPORT_CODEC.read(document.content().bytes()));
+  }
+
+  public DocumentWrite writeFinishedImport(StackName stack, PendingImport attempt) {
+    DocumentName name = DocumentName.of(IMPORT_KIND, stack);
+    return new DocumentWrite.Put(
+        name,
+        DocumentWrite.revisionIn(documents, name),
+        DocumentContent.of(IMPORT_CODEC.write(attempt)));
+  }
+
+  private Optional<StoredDocument> importDocument(StackName stack) {
+    return Optional.ofNullable(documents.get(DocumentName.of(IMPORT_KIND, stack)));
+  }
+
+  /** Deletes all revisions of the stack, and the record of its import. */
   public List<DocumentWrite> deleteRevisions(StackName stack) {
     return Stream.concat(
-            documents(stack).stream().map(StoredDocument::deletion), deletePending(stack).stream())
+            Stream.concat(documents(stack).stream(), importDocument(stack).stream())
+                .map(StoredDocument::deletion),
+            deletePending(stack).stream())
         .toList();
   }
 }

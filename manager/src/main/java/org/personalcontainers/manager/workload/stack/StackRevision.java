@@ -2,9 +2,11 @@ package org.personalcontainers.manager.workload.stack;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -20,16 +22,21 @@ import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StackSetting;
+import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.ImageVolumes;
 import org.personalcontainers.core.compose.yaml.LoginLabels;
 import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.image.AutoUpdate;
+import org.personalcontainers.core.image.ImageDetails;
+import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
+import org.personalcontainers.core.image.StackImages;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.SortedCopies;
@@ -60,6 +67,7 @@ import org.personalcontainers.manager.store.StoredDocument;
  * @param cause why it was deployed, for the history, such as "deploy" or "scale web=3"
  * @param overridden set if {@code stack} and {@code services} include changes that are not in
  *     {@code text}
+ * @param details what was known about the images
  */
 public record StackRevision(
     int number,
@@ -77,7 +85,8 @@ public record StackRevision(
     Optional<String> rollbackReason,
     @StoredDefault("\"deploy\"") String cause,
     @StoredDefault("\"other\"") CauseKind causeKind,
-    Optional<Overridden> overridden) {
+    Optional<Overridden> overridden,
+    Optional<StackImages> details) {
   static final String KIND = "stack";
   private static final JsonCodec<StackRevision> CODEC = JsonCodec.stored(StackRevision.class);
 
@@ -122,6 +131,7 @@ public record StackRevision(
         Optional.empty(),
         "deploy",
         CauseKind.OTHER,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -180,7 +190,8 @@ public record StackRevision(
         rollbackReason,
         cause,
         causeKind,
-        plain ? Optional.empty() : Optional.of(new Overridden(original(), result.overrides())));
+        plain ? Optional.empty() : Optional.of(new Overridden(original(), result.overrides())),
+        details);
   }
 
   /**
@@ -243,6 +254,94 @@ public record StackRevision(
     return RenderedServices.parse(stack.compose())
         .map(RenderedServices::images)
         .orElseGet(TreeMap::new);
+  }
+
+  public StackImages imageDetails() {
+    return details.orElse(StackImages.NONE);
+  }
+
+  public StackRevision withImageDetails(StackImages all) {
+    return new StackRevision(
+        number,
+        at,
+        by,
+        file,
+        app,
+        text,
+        stack,
+        services,
+        secrets,
+        variables,
+        specSettings,
+        rollbackPosition,
+        rollbackReason,
+        cause,
+        causeKind,
+        overridden,
+        Optional.of(all).filter(it -> !it.equals(StackImages.NONE)));
+  }
+
+  /** Drops the details of the images that the revision does not use. */
+  public StackRevision withUsedImageDetails(StackImages all) {
+    Set<String> used = new HashSet<>(images().values());
+    overridden.ifPresent(it -> used.addAll(parse(it.original()).images().values()));
+    return withImageDetails(all.retain(used));
+  }
+
+  /** Gives each overriding image that has no details those of its service in another revision. */
+  public StackRevision withImageDetailsOf(StackRevision other) {
+    Map<String, ImageDetails> added = new TreeMap<>();
+    overridden(ServiceOverride::image)
+        .forEach((service, image) ->
+            Optional.ofNullable(other.images().get(service))
+                .flatMap(other.imageDetails()::find)
+                .filter(_ -> !imageDetails().hasKnownVolumes(image))
+                .map(it ->
+                    it.withDigest(ImageReference.parse(image).flatMap(ImageReference::digest)))
+                .ifPresent(it -> added.put(image, it)));
+    return withImageDetails(imageDetails().with(added));
+  }
+
+  /**
+   * Adds the volumes that a later revision has added for its images, because the data is there now.
+   * It omits a path that this revision's image is known not to declare.
+   */
+  public StackImages imageDetailsWithVolumesOf(Optional<StackRevision> later) {
+    Set<String> kept = new HashSet<>(imageDetails().keptVolumes());
+    List<String> declared = temporaryImageVolumes();
+    later.stream()
+        .flatMap(it -> it.imageDetails().keptVolumes().stream())
+        .filter(source ->
+            declared.contains(source)
+                || imageOf(source).filter(it -> !imageDetails().hasKnownVolumes(it)).isPresent())
+        .forEach(kept::add);
+    return imageDetails().withKeptVolumes(kept);
+  }
+
+  /** Returns the image of the service that a SERVICE:PATH names. */
+  public Optional<String> imageOf(String source) {
+    return Optional.ofNullable(images().get(new ServiceName(source.split(":", 2)[0])));
+  }
+
+  public StorageChoices storageChoices() {
+    return StorageChoices.of(VariableValues.merge(specSettings.values(), values()));
+  }
+
+  public ImageVolumes imageVolumes() {
+    return new ImageVolumes(renderedServices().file(), imageDetails(), storageChoices());
+  }
+
+  /** Returns the volumes that the images declare and nothing keeps, each as SERVICE:PATH. */
+  public List<String> temporaryImageVolumes() {
+    if (details.isEmpty()) {
+      return List.of();
+    }
+    ImageVolumes volumes = imageVolumes();
+    return volumes.file().services().values().stream()
+        .flatMap(service ->
+            volumes.unmounted(service).stream()
+                .map(path -> ImageVolumes.source(service.name(), path)))
+        .toList();
   }
 
   /** Parses the services as they are deployed, including overrides. */
@@ -332,7 +431,8 @@ public record StackRevision(
         rollbackReason,
         cause,
         causeKind,
-        overridden);
+        overridden,
+        details);
   }
 
   /**
@@ -422,7 +522,8 @@ public record StackRevision(
         reason,
         newCause,
         kind,
-        overridden);
+        overridden,
+        details);
   }
 
   /**

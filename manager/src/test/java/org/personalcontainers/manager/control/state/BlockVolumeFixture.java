@@ -114,7 +114,9 @@ public final class BlockVolumeFixture {
               new StandbyStatus.Image(
                   state,
                   Optional.of("no route to host")
-                      .filter(_ -> state == StandbyStatus.ImageState.FAILED)));
+                      .filter(_ -> state == StandbyStatus.ImageState.FAILED),
+                  Optional.empty(),
+                  Optional.empty()));
           used.put(new SwarmServiceName(stack + "_" + name), usedMemory);
         });
     used.values().removeIf(memory -> memory == 0);

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.registry;
+package org.personalcontainers.manager.workload.image;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -29,7 +29,7 @@ public record RegistryLoginRecord(
       JsonCodec.stored(RegistryLoginRecord.class);
 
   /** Skips documents that cannot be decoded. A new login overwrites them. */
-  static List<RegistryLoginRecord> all(SortedMap<DocumentName, StoredDocument> documents) {
+  public static List<RegistryLoginRecord> all(SortedMap<DocumentName, StoredDocument> documents) {
     return documents.values().stream()
         .filter(document -> document.name().value().startsWith(KIND + "/"))
         .flatMap(document -> read(document).stream())
@@ -41,22 +41,22 @@ public record RegistryLoginRecord(
     return all(documents).stream().map(RegistryLoginRecord::credential).toList();
   }
 
-  static Optional<RegistryLoginRecord> read(StoredDocument document) {
+  public static Optional<RegistryLoginRecord> read(StoredDocument document) {
     return DecodeException.ifDecodable(() -> CODEC.read(document.content().bytes()));
   }
 
   /** Uses a hash, because a host can be longer than a document name. */
-  static DocumentName name(RegistryHost registry) {
+  public static DocumentName name(RegistryHost registry) {
     return DocumentName.of(
         KIND, ContentHash.of(registry.value().getBytes(StandardCharsets.UTF_8)).value());
   }
 
-  DocumentWrite write(long revision) {
+  public DocumentWrite write(long revision) {
     return new DocumentWrite.Put(
         name(credential.registry()), revision, DocumentContent.of(CODEC.write(this)));
   }
 
-  RegistryList.Registry summary() {
+  public RegistryList.Registry summary() {
     return new RegistryList.Registry(credential.registry(), credential.username(), at, by);
   }
 }
