@@ -62,6 +62,9 @@ isolation-login-git:
   - IsolationOnNodesTest
   - SourceOnNodesTest
 
+real-images:
+  - RealImagesOnNodesTest
+
 catalogue:
   - HaproxyOnNodesTest
   - InternalIngressOnNodesTest
@@ -134,6 +137,9 @@ lab:
 
 vm:
   - RealKernelTest
+
+virtual-ip-vm:
+  - VirtualIpOnVmTest
 
 block-volumes:
   - BlockVolumesOnNodesTest

@@ -22,6 +22,7 @@ jobs:
           - tutorial
           - ingress
           - isolation-login-git
+          - real-images
           - catalogue
           - devices-and-lan
           - catalogue-apps
@@ -33,6 +34,7 @@ jobs:
           - ui
           - lab
           - vm
+          - virtual-ip-vm
           - block-volumes
           - healing
           - block-devices
