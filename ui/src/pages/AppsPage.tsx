@@ -1,7 +1,7 @@
 import { Boxes, LogOut } from "lucide-preact";
 import { useEffect, useState } from "preact/hooks";
 import { api, data, user } from "../api/client";
-import { refresh, useQuery } from "../api/useQuery";
+import { refresh, reloadQueries, useQuery } from "../api/useQuery";
 import { ActionButton, ActionHost, openAction } from "../components/actions";
 import { AppLinks, Button, Empty, ErrorNotice, Loaded, Loading, Properties } from "../components/basics";
 import { disableTotp, enableTotp } from "./settings/totp";
@@ -25,6 +25,11 @@ export function AppsPage({ error }: { error?: Error }) {
   const links = useQuery(() => data(api.GET("/v1/session/apps")), refresh.onChange);
   const me = useQuery(() => data(api.GET("/v1/whoami")), refresh.onChange).value;
   useEffect(() => void (document.title = "Your apps"), []);
+  // A guest gets no events, and the manager that responds can be a moment behind the leader.
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || reloadQueries(), 5_000);
+    return () => clearInterval(timer);
+  }, []);
   return (
     <main class="login">
       <div class="card column">
