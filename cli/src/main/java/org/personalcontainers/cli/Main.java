@@ -51,7 +51,7 @@ public final class Main {
   private static ExitCode checkOutput(ExitCode code, CliConsole console) {
     boolean writeFailed = console.out().checkError();
     if (code == ExitCode.SUCCESS && writeFailed) {
-      console.error("cannot write the complete output; check whether the disk is full");
+      console.error("cannot write the complete output: the pipe is closed or the disk is full");
       return ExitCode.FAILURE;
     }
     return code;

@@ -130,7 +130,8 @@ final class CheckoutScriptTest {
         run(checkoutDirectory, List.of("sh", "-c", "./pcctl version > /dev/full"));
     assertEquals(1, result.code());
     assertEquals(
-        "error: cannot write the complete output; check whether the disk is full\n", result.err());
+        "error: cannot write the complete output: the pipe is closed or the disk is full\n",
+        result.err());
   }
 
   @Test
