@@ -138,7 +138,8 @@ public final class TraefikLabels {
     });
     plain.removeIf(name -> chains.contains(lowerCase(name)));
     if (!plain.containsAll(chained)) {
-      return Optional.of("a Traefik chain can only have middlewares of its service, and no chain");
+      return Optional.of(
+          "a Traefik chain must list only middlewares that the same service defines, and no chain among them");
     }
     return Optional.of(
             "the Traefik routers or chains name more than " + MAX_MIDDLEWARES + " middlewares")

@@ -63,6 +63,15 @@ class ComposeResourceLimitsTest {
     assertTrue(nanos < MAX_CPU_TIME.toNanos(), () -> name + " took " + Duration.ofNanos(nanos));
   }
 
+  @Test
+  void rejectsTooManyDeployLabels() {
+    String text = service("deploy: {labels: {" + repeat(5_000, i -> "k" + i + ": v, ") + "}}");
+
+    var result = (ComposeParseResult.Invalid) ComposeYaml.parse("compose.yml", text, VALUES);
+
+    assertTrue(result.problems().toString().contains("deploy labels in all"), result::toString);
+  }
+
   private static long cpuNanosToParse(String text) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadCpuTime();
