@@ -55,7 +55,8 @@ import org.personalcontainers.manager.workload.stack.StackStateLookup;
 /**
  * Deploys the stacks that a spec change affects, in the same commit as the spec: catalogue stacks
  * that are not deployed yet, and stacks whose settings changed. A stack that needs a value or a
- * file from the operator is skipped, and the plan reports it.
+ * file from the operator is skipped, and the plan reports it. So is a running stack that gets
+ * another image; see {@link #imageUpdates}.
  *
  * @param observed returns the observed state of a stack
  * @param volumes the Docker volumes of the nodes for which they are known
@@ -71,8 +72,15 @@ public record SpecStackDeployer(
 
   private static final int MAX_WRITES = DocumentSet.MAX_COMMIT_WRITES / 2;
 
-  /** The writes and the desired state for one deployable stack. */
-  private record Deployment(List<DocumentWrite> writes, DesiredStack.Running desired) {}
+  /**
+   * The writes and the desired state for one deployable stack.
+   *
+   * @param imageUpdate the request, if new settings give a running stack another image
+   */
+  private record Deployment(
+      List<DocumentWrite> writes,
+      DesiredStack.Running desired,
+      Optional<DeployStackRequest> imageUpdate) {}
 
   static SpecStackDeployer of(
       ApiContext context, SortedMap<NodeName, DockerVolumes> volumes, Attribution attribution) {
@@ -187,6 +195,7 @@ public record SpecStackDeployer(
     List<DocumentWrite> writes = new ArrayList<>();
     for (StackName name : names) {
       prepare(name, state.withStacks(desiredStacks), cause)
+          .filter(deployment -> deployment.imageUpdate().isEmpty())
           .filter(deployment -> fits(writes, deployment.writes()))
           .ifPresent(deployment -> {
             writes.addAll(deployment.writes());
@@ -195,6 +204,22 @@ public record SpecStackDeployer(
     }
     return new Proposal.Accepted(
         writes.isEmpty() ? state : state.withStacks(desiredStacks), writes);
+  }
+
+  /**
+   * Returns the deployments that must follow the commit of the spec, because the nodes pull new
+   * images first.
+   */
+  SortedMap<StackName, DeployStackRequest> imageUpdates(ClusterSpec before, ClusterState state) {
+    SortedMap<StackName, DeployStackRequest> requests = new TreeMap<>();
+    for (StackName name : state.spec().stacks().keySet()) {
+      if (hasChangedSpec(name, before, state)) {
+        prepare(name, state, "cluster.yml")
+            .flatMap(Deployment::imageUpdate)
+            .ifPresent(request -> requests.put(name, request));
+      }
+    }
+    return requests;
   }
 
   /** Returns the catalogue stacks whose spec differs from the previous one. */
@@ -318,6 +343,11 @@ public record SpecStackDeployer(
               .withOverrides(before.map(StackRevision::overrides).orElseGet(TreeMap::new))
               .withCause(cause);
       retention.checkQuota(revision);
+      Optional<DeployStackRequest> imageUpdate =
+          before
+              .filter(last -> !last.specSettings().settings().equals(specSettings.settings()))
+              .filter(last -> !last.images().equals(parsed.revision().images()))
+              .map(_ -> request);
       AuthorizedRevision authorized =
           StackAuthorizer.asOwner(name, state, repository, planningInput.apply(state))
               .checkRevision(name, revision);
@@ -330,7 +360,9 @@ public record SpecStackDeployer(
               StackStateLookup.desired(name, resolved, existing)
                   .withSettings(specSettings.content()))
           .map(desired -> retention.withFallbacks(desired, revision))
-          .map(desired -> new Deployment(withFiles(retention.writes(authorized), parsed), desired));
+          .map(desired ->
+              new Deployment(
+                  withFiles(retention.writes(authorized), parsed), desired, imageUpdate));
     } catch (ApiException needsOperator) {
       return Optional.empty();
     }

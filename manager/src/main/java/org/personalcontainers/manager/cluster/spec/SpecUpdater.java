@@ -11,7 +11,6 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.control.ApplySpecResult;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.control.RevisionList;
-import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.yaml.UnknownSettingCheck;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.json.ProbeResponse;
@@ -20,7 +19,6 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.AdoptedBrickCheck;
-import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.StorageDriverChangeCheck;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -56,7 +54,6 @@ import org.personalcontainers.manager.store.history.SpecHistory;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
 import org.personalcontainers.manager.workload.check.ShareCheck;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
@@ -100,49 +97,22 @@ public record SpecUpdater(ApiContext context) {
     if (!next.spec().ingress().vip().equals(state.spec().ingress().vip())) {
       checkVip(next.spec(), context.planningInput(state));
     }
-    List<StackUpdater> notBackedUp = redeployedWithData(state, next);
-    PlanResponse plan = withBackupNotes(context.plan(next), notBackedUp);
+    SpecRedeployments stacks = SpecRedeployments.of(context, change.stackDeployer(), state, next);
+    stacks.validate();
+    PlanResponse plan = stacks.withNotes(context.plan(next));
     String diff = LineDiff.of(before, change.yaml());
     if (apiRequest.isDryRun()) {
       return new ApplySpecResult(ApplySpecResult.Outcome.DRY_RUN, update.revision(), diff, plan);
     }
     commit(change);
-    notBackedUp.forEach(
-        it -> it.reportSkippedBackup("cluster.yml has changed its settings", apiRequest));
     context.recordEvent(
         apiRequest,
         type,
         subject,
         "changed cluster.yml to revision " + next.ledger().revision() + ": " + update.reason());
+    stacks.afterCommit(apiRequest);
     return new ApplySpecResult(
         ApplySpecResult.Outcome.CHANGED, next.ledger().revision(), diff, plan);
-  }
-
-  /** These stacks change in the same commit as cluster.yml, so no backup can come first. */
-  private List<StackUpdater> redeployedWithData(ClusterState before, ClusterState after) {
-    return before.stacks().entrySet().stream()
-        .filter(it ->
-            it.getValue() instanceof DesiredStack.Running old
-                && after.stacks().get(it.getKey()) instanceof DesiredStack.Running next
-                && !old.content().equals(next.content()))
-        .map(it -> new StackUpdater(context, it.getKey()))
-        .filter(StackUpdater::hasDataToBackUp)
-        .toList();
-  }
-
-  private static PlanResponse withBackupNotes(PlanResponse plan, List<StackUpdater> stacks) {
-    List<PlanResponse.Wait> waiting = new ArrayList<>(plan.waiting());
-    for (StackUpdater stack : stacks) {
-      waiting.add(
-          new PlanResponse.Wait(
-              PlanResponse.Kind.UNMANAGED,
-              PlanSubject.Kind.STACK.named(stack.name()),
-              Optional.empty(),
-              "stack " + stack.name() + " is updated without a backup",
-              Optional.of("to make one first, run: pcctl backup run " + stack.name()),
-              Optional.empty()));
-    }
-    return new PlanResponse(plan.cluster(), plan.revision(), plan.steps(), waiting);
   }
 
   /** One node checks it now. The others do when they configure it. */

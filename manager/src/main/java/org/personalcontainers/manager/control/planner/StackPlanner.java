@@ -11,6 +11,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -45,6 +46,11 @@ final class StackPlanner implements ResourcePlanner {
    */
   private static void reportOutdated(PlanningInput input, PlanBuilder builder) {
     for (StackName name : SpecStackSettings.stacks(input.spec(), input.stacks())) {
+      if (input.ledger().operations().running().stream()
+          .anyMatch(it -> it.task().scope().equals(new OperationScope.OfStack(name)))) {
+        // An update is waiting for its images or its backup.
+        continue;
+      }
       Optional<DesiredStack> desired = Optional.ofNullable(input.stacks().get(name));
       checkDeployed(
               desired, SpecStackSettings.of(input.spec(), name), "run: " + deployCommand(name))

@@ -22,6 +22,26 @@ public interface RequestContext {
     };
   }
 
+  /** Returns a context for a deployment whose plan no user confirms. */
+  static RequestContext unattended(Caller caller, String cause) {
+    return new RequestContext() {
+      @Override
+      public Caller caller() {
+        return caller;
+      }
+
+      @Override
+      public <T> Optional<T> query(ApiParameter<T> parameter) {
+        return Optional.empty();
+      }
+
+      @Override
+      public Optional<String> cause() {
+        return Optional.of(cause);
+      }
+    };
+  }
+
   Caller caller();
 
   /** Returns the value of a query parameter. */

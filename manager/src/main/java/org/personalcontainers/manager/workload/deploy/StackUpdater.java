@@ -515,7 +515,7 @@ public record StackUpdater(ApiContext context, StackName name, StackStateLookup 
       if (lookup.running().isPresent()) {
         pulls.addAll(new RequiredPulls(context, name, revision).find(apiRequest.isDryRun()));
       }
-      warnings.addAll(volumes.validate(revision));
+      warnings.addAll(volumes.validate(revision, apiRequest.cause().isPresent()));
     }
     if (same || apiRequest.isDryRun()) {
       Outcome outcome = same ? Outcome.UNCHANGED : Outcome.DRY_RUN;

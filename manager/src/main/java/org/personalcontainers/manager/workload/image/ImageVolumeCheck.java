@@ -157,7 +157,7 @@ public record ImageVolumeCheck(
   private ApiException wouldDelete(Unplanned found) {
     return ApiException.conflict(
         found.describe() + ", which this change would delete; nothing was changed",
-        "first deploy the stack's current file again, which keeps the data or shows it as temporary; to delete the data instead, remove the stack and deploy it again");
+        "first deploy the stack's current file again (with Git, revert the commit and run pcctl source sync --force), which keeps the data or shows it as temporary; to delete the data instead, remove the stack and deploy it again");
   }
 
   /** Returns what the plan of a removal must say. */
@@ -165,8 +165,12 @@ public record ImageVolumeCheck(
     return unplanned.stream().map(found -> found.describe() + ", which is deleted").toList();
   }
 
-  /** Throws if the revision would lose data. Returns the warnings for its plan. */
-  public List<String> validate(StackRevision next) {
+  /**
+   * Throws if the revision would lose data. Returns the warnings for its plan.
+   *
+   * @param isUnattended whether the revision is deployed before a user has seen the warnings
+   */
+  public List<String> validate(StackRevision next, boolean isUnattended) {
     requireResponses();
     ImageVolumes volumes = next.imageVolumes();
     List<String> warnings = new ArrayList<>(hiddenFileWarnings(next));
@@ -195,11 +199,11 @@ public record ImageVolumeCheck(
                     .formatted(source)));
     for (Unplanned found : unplanned) {
       ComposeService service = service(volumes, found.service()).orElse(null);
-      if (next.causeKind() == StackRevision.CauseKind.IMAGE_UPDATE && isReplaced(found, next)) {
-        // Nobody reads the warnings of an automatic update.
-        throw wouldDelete(found);
-      } else if (service == null || volumes.isTemporary(service, found.volume().path())) {
+      if (service == null || volumes.isTemporary(service, found.volume().path())) {
         if (isReplaced(found, next)) {
+          if (isUnattended || next.causeKind() == StackRevision.CauseKind.IMAGE_UPDATE) {
+            throw wouldDelete(found);
+          }
           warnings.add(found.describe() + ", which is deleted");
         }
       } else if (canRename(found, next)) {

@@ -2,7 +2,6 @@ package org.personalcontainers.manager.workload.source;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.personalcontainers.core.api.ApiParameter;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
@@ -36,13 +35,6 @@ import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /** Deploys one stack of a source through the ordinary path, and follows its deployment. */
 record SourceStackDeployer(ApiContext context, SourceRecord source, StackName name) {
-  private record CommitRequest(Caller caller, Optional<String> cause) implements RequestContext {
-    @Override
-    public <T> Optional<T> query(ApiParameter<T> parameter) {
-      return Optional.empty();
-    }
-  }
-
   /** Stops a deployment whose rendered file has failed before. */
   private static final class RolledBackException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -106,9 +98,9 @@ record SourceStackDeployer(ApiContext context, SourceRecord source, StackName na
     String cause = "commit " + SourceList.shortCommit(commit);
     UserRole role = source.settings().admin() ? UserRole.ADMIN : UserRole.DEPLOYER;
     RequestContext request =
-        new CommitRequest(
+        RequestContext.unattended(
             new Caller(source.name().actor(), role, "local", CallerIdentity.Method.TOKEN, ""),
-            Optional.of(cause));
+            cause);
     StackAuthorizer.of(context, request).checkAccess(name);
     StackOwnership ownership = new StackOwnership(context, name);
     ownership.claim(request, new BindSourceUploads(context));

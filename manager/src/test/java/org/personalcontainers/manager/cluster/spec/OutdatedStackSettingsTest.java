@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.status.AnonymousVolumes;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Tests stacks that run with settings other than those in cluster.yml. */
 class OutdatedStackSettingsTest {
-  private static final String SHOP = "services: {web: {image: 'shop:${VERSION:-none}'}}\n";
+  private static final String SHOP =
+      "services: {web: {image: shop, command: 'shop:${VERSION:-none}'}}\n";
 
   private final StackApiFixture fixture = new StackApiFixture();
 
@@ -60,6 +64,11 @@ class OutdatedStackSettingsTest {
     assertEquals(200, fixture.deploy("shop", SHOP, Map.of()).status());
     applySpec("two");
     fixture.loseSwarmLeader();
+    fixture
+        .users()
+        .fixture()
+        .agents()
+        .on(AgentEndpoints.LIST_ANONYMOUS_VOLUMES, (_, _) -> new AnonymousVolumes(List.of()));
     for (int i = 0; i < 12; i++) {
       applySpec("bad" + i);
     }

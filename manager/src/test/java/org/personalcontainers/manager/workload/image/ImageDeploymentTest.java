@@ -2,6 +2,7 @@ package org.personalcontainers.manager.workload.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.UserRole;
+import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
@@ -42,9 +44,12 @@ import org.personalcontainers.core.status.AnonymousVolumes;
 import org.personalcontainers.core.status.DockerVolumes;
 import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.core.status.StandbyStatus.ImageState;
+import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.StackApiFixture;
 import org.personalcontainers.manager.control.operation.OperationDriver;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.registry.ImagePullHandler;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -252,6 +257,52 @@ class ImageDeploymentTest {
     report(pull, ImageState.PRESENT, ImageState.PRESENT);
     assertEquals(Operation.State.SUCCEEDED, operation(pull).state());
     assertEquals("web:2@" + DIGEST, current().imageDetails().pinned("web:2"));
+  }
+
+  @Test
+  void imageFromClusterYmlIsPulledFirst() throws Exception {
+    deploy("web:${TAG:-1}", "init: true");
+
+    stacks.applySpec("stacks: {shop: {set: {tag: '2'}}}\n");
+
+    assertTrue(current().images().containsValue("web:1"));
+    assertEquals("", stacks.waitReasons("shop"));
+    OperationId pull = context.state().ledger().operations().running().getFirst().id();
+    report(pull, ImageState.PRESENT, ImageState.PRESENT);
+    assertEquals("web:2@" + DIGEST, current().imageDetails().pinned("web:2"));
+    assertEquals("cluster.yml", current().cause());
+  }
+
+  @Test
+  void missingImageFromClusterYmlLeavesTheOldVersion() throws Exception {
+    deploy("web:${TAG:-1}", "init: true");
+    registryError = Optional.of(Cause.NOT_FOUND);
+
+    assertEquals(422, stacks.submitSpec("stacks: {shop: {set: {tag: '2'}}}\n").status());
+
+    assertTrue(current().images().containsValue("web:1"));
+    assertTrue(stacks.waitReasons("shop").contains("settings in cluster.yml have changed"));
+  }
+
+  @Test
+  void changeWithoutAConfirmedPlanDoesNotDeleteUnlistedData() throws Exception {
+    registryError = Optional.of(Cause.NETWORK);
+    deploy("redis:7", "environment: {A: '${A:-1}'}");
+    anonymousOnPi2 =
+        List.of(new AnonymousVolumes.Volume(new SwarmServiceName("shop_db"), "/data", "1a"));
+    onNodes.add("redis:7");
+    var commit =
+        new DeployStackRequest(
+            "compose.yml", file("redis:7", "init: true"), new TreeMap<>(), new TreeMap<>());
+    var fromGit = RequestContext.unattended(new Caller("git", UserRole.ADMIN, "local"), "commit");
+
+    assertEquals(409, stacks.submitSpec("stacks: {shop: {set: {a: '2'}}}\n").status());
+    assertThrows(
+        ApiException.class,
+        () ->
+            new StackUpdater(context, new StackName("shop"))
+                .deploy(commit, Optional.empty(), false, _ -> {}, fromGit));
+    assertEquals(1, stacks.storedRevisions("shop").size());
   }
 
   @Test

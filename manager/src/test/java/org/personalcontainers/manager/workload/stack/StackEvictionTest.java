@@ -16,7 +16,8 @@ class StackEvictionTest {
   private final StackApiFixture fixture = new StackApiFixture();
 
   private static String file(String version) {
-    return "services: {web: {image: 'shop:%s'}}\n# %s\n".formatted(version, "x".repeat(10_000));
+    return "services: {web: {image: shop, command: 'shop:%s'}}\n# %s\n"
+        .formatted(version, "x".repeat(10_000));
   }
 
   private void deployAndStart(String stack, String version) throws InterruptedException {
