@@ -91,8 +91,6 @@ services:
       retries: 12
       start_period: 10m
     deploy:
-      # The virtual IP would drop idle connections.
-      endpoint_mode: dnsrr
       resources:
         limits: {memory: 2G}
       labels:
@@ -108,7 +106,6 @@ services:
       interval: 5s
       start_period: 1m
     deploy:
-      endpoint_mode: dnsrr
       update_config: {order: stop-first}
       resources:
         limits: {memory: 512M}

@@ -64,8 +64,6 @@ services:
       interval: 10s
       start_period: 10m
     deploy:
-      # The virtual IP would drop connections that are idle for 15 minutes.
-      endpoint_mode: dnsrr
       resources:
         limits: {memory: 512M}
 volumes:

@@ -77,8 +77,6 @@ services:
       retries: 12
       start_period: 10m
     deploy:
-      # The virtual IP would drop idle connections.
-      endpoint_mode: dnsrr
       resources:
         limits: {memory: 512M}
 networks:

@@ -72,7 +72,6 @@ services:
       interval: 5s
       start_period: 1m
     deploy:
-      endpoint_mode: dnsrr
       update_config: {order: stop-first}
       resources:
         limits: {memory: 512M}

@@ -42,8 +42,6 @@ services:
       # Crash recovery on an SD card can take minutes.
       start_period: 10m
     deploy:
-      # Clients connect directly, because the virtual IP drops connections that are idle for 15 minutes.
-      endpoint_mode: dnsrr
       resources:
         limits: {memory: "${POSTGRES_MEMORY}"}
 networks:

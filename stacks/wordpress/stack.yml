@@ -68,7 +68,6 @@ services:
       interval: 10s
       start_period: 10m
     deploy:
-      endpoint_mode: dnsrr
       resources:
         limits: {memory: 512M}
 volumes:
