@@ -17,22 +17,23 @@ import org.personalcontainers.lab.real.RealNode;
  *
  * @param faults empty for random faults
  * @param withoutFence makes the fence ineffective, to show that the drill then fails
+ * @param withoutSocketKill makes {@code ss} ignore {@code -K}, as on the kernel of a Raspberry Pi 5
  * @param volumeGib gives PostgreSQL a volume of this size that is more than half full, adds a third
  *     volume, and writes lightly
  */
 record DatabaseFailoverDrill(
-    List<DatabaseFault> faults, boolean withoutFence, Optional<Integer> volumeGib)
+    List<DatabaseFault> faults,
+    boolean withoutFence,
+    boolean withoutSocketKill,
+    Optional<Integer> volumeGib)
     implements Drill {
   static final String NAME = "database-failover";
 
   private static final int ROUNDS = 3;
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  /**
-   * Wraps two programs on a node. The fence's rules then reject only an unused address, and no
-   * connection to a brick is closed or listed.
-   */
-  private static final String DISABLE_FENCE =
+  /** Defines a function that puts a line of shell in front of a program. */
+  private static final String WRAP =
       """
       wrap() {
         program=$(command -v "$1")
@@ -41,6 +42,13 @@ record DatabaseFailoverDrill(
         chmod 755 "$program.new"
         mv "$program.new" "$program"
       }
+      """;
+
+  /**
+   * The fence then rejects only an unused address, and closes or lists no connection to a brick.
+   */
+  private static final String DISABLE_FENCE =
+      """
       wrap nft '[ "$1" != -f ] || {
         cat "$2" | sed "/personal_containers_fence/,\\$ s/reject with/ip saddr 192.0.2.1 &/" | "$0.real" -f -
         exit
@@ -49,8 +57,11 @@ record DatabaseFailoverDrill(
       sync -f /
       """;
 
-  private static final String RESTORE_FENCE =
-      "for name in nft ss; do mv $(command -v $name.real) $(command -v $name); done; sync -f /";
+  private static final String DISABLE_SOCKET_KILL =
+      "wrap ss 'case \"$1\" in -*K*) exit 0 ;; esac'; sync -f /";
+
+  private static final String UNWRAP =
+      "for name in nft ss; do real=$(command -v $name.real) && mv $real ${real%.real}; done; sync -f /";
 
   @Override
   public String name() {
@@ -65,8 +76,9 @@ record DatabaseFailoverDrill(
   @Override
   public void run(DrillContext context) {
     context.log("seed " + context.seed());
-    if (withoutFence) {
-      context.nodes().forEach(node -> node.output("sh", "-ec", DISABLE_FENCE));
+    if (withoutFence || withoutSocketKill) {
+      String script = WRAP + (withoutFence ? DISABLE_FENCE : DISABLE_SOCKET_KILL);
+      context.nodes().forEach(node -> node.output("sh", "-ec", script));
     }
     try (DatabaseStack databases =
         volumeGib
@@ -78,10 +90,10 @@ record DatabaseFailoverDrill(
       verifyCopies(context, databases);
       databases.stack().remove();
     } finally {
-      if (withoutFence) {
+      if (withoutFence || withoutSocketKill) {
         context.nodes().stream()
             .filter(RealNode::isRunning)
-            .forEach(node -> node.run("sh", "-c", RESTORE_FENCE));
+            .forEach(node -> node.run("sh", "-c", UNWRAP));
       }
     }
     context.awaitHealthy(System.nanoTime(), "databases removed");

@@ -118,6 +118,11 @@ public final class DrillCommand implements Callable<Integer> {
   private boolean withoutFence;
 
   @Option(
+      names = "--without-socket-kill",
+      description = "For the database-failover drill: make ss ignore -K, as on a Raspberry Pi 5.")
+  private boolean withoutSocketKill;
+
+  @Option(
       names = "--volume-size",
       paramLabel = "GIB",
       description =
@@ -168,6 +173,7 @@ public final class DrillCommand implements Callable<Integer> {
         new DatabaseFailoverDrill(
             faultsOf(DatabaseFailoverDrill.NAME).stream().map(DatabaseFault::named).toList(),
             withoutFence,
+            withoutSocketKill,
             volumeGib);
     return Stream.of(
             DRILLS,

@@ -302,4 +302,25 @@ class ImportOnNodesTest {
             "docker inspect -f '{{with .HostConfig.RestartPolicy}}{{printf \"{%s %v}\" .Name .MaximumRetryCount}}{{end}}' notes-app-1"));
     refuse(command, "would overwrite");
   }
+
+  @Test
+  @Order(6)
+  void leftoverMarkerIsNoFinishedImportAndCanAlwaysBeRemoved() {
+    old.shell(
+        """
+        mkdir /home/pi/tiny; cd /home/pi/tiny
+        echo 'services: {app: {image: "%s:5000/postgres:17", entrypoint: [sleep, 1d], stop_signal: SIGKILL}}' > compose.yml
+        docker compose up --detach
+        """
+            .formatted(registry.address()));
+    String command = "pcctl stack import pi@old:tiny --yes";
+    succeed(command + " && pcctl stack rm tiny --volumes --yes");
+    succeed(
+        "ssh pi@old cat tiny/compose.yml > /root/tiny.yml; pcctl stack deploy /root/tiny.yml --yes");
+
+    refuse(command, "an earlier import has stopped");
+
+    old.shell("cd /home/pi/tiny && docker compose down && sh /var/lib/pcctl-import/tiny/*.sh");
+    assertEquals("", old.shell("find /var/lib/pcctl-import/tiny -name '*.sh'"));
+  }
 }

@@ -51,6 +51,19 @@ class TaskErrorsTest extends StackDaemonFixture {
   }
 
   @Test
+  void taskThatEndedWithItsNodeIsNoErrorWhileItsSuccessorStarts() {
+    String ended =
+        task(
+            "blog:1",
+            "2026-11-29T10:00:07Z",
+            "\"State\":\"failed\",\"Err\":\"task: non-zero exit (255)\",\"ContainerStatus\":{\"ExitCode\":255}");
+    String next = task("blog:1", "2026-11-29T10:00:08Z", "\"State\":\"starting\"");
+
+    assertEquals(Optional.empty(), taskError(NO_UPDATE, ended, next));
+    assertEquals(Optional.of("exited with code 255 (on pi2)"), taskError(NO_UPDATE, ended));
+  }
+
+  @Test
   void unscheduledTaskHasNoNode() {
     String noSuitableNode = "no suitable node (scheduling constraints not satisfied on 3 nodes)";
     String pending = "\"State\":\"pending\",\"Message\":\"pending task scheduling\",\"Err\":\"%s\"";
