@@ -5,8 +5,8 @@
 set -eu
 tree=$1
 module=github.com/moby/moby/v2
-version=v2.0.0-beta.28
-sum=h1:SI2W+eRxR18htzMyhEcY1UuJYFuT44yz6kFq3Nt/wN4=
+version=v2.0.0-beta.24
+sum=h1:sWv7EckkDJhpraR9yUjkw1XeVf39+MWd58E22PYloNA=
 export PATH="$PATH:/usr/local/go/bin" GOFLAGS='' GOWORK=off CGO_ENABLED=0
 
 download=$(go mod download -json $module@$version)
