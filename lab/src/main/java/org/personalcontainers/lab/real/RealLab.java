@@ -47,7 +47,7 @@ public final class RealLab implements AutoCloseable {
   }
 
   public void up(LabLayout layout) {
-    up(layout, Optional.ofNullable(System.getProperty("lab.docker")).map(LabDockerVersion::parse));
+    up(layout, Optional.empty());
   }
 
   /** The sizes apply to all nodes that are created or wiped from now on. */
@@ -59,7 +59,10 @@ public final class RealLab implements AutoCloseable {
   /** A Docker version applies to all nodes that are created or wiped from now on. */
   public void up(LabLayout layout, Optional<LabDockerVersion> docker) {
     upWithoutNodes();
-    docker.ifPresent(directory::save);
+    docker
+        .or(() ->
+            Optional.ofNullable(System.getProperty("lab.docker")).map(LabDockerVersion::parse))
+        .ifPresent(directory::save);
     layout.assignSlots(directory);
     List<RealNode> stopped = nodes().stream().filter(node -> !node.isRunning()).toList();
     createDisks(stopped.stream().filter(node -> !node.disks().exist()).toList());

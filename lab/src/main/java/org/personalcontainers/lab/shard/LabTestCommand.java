@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.personalcontainers.lab.real.Checkout;
 import org.personalcontainers.lab.real.HostCommand;
+import org.personalcontainers.lab.real.LabDockerVersion;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.shard.Shard.Entry;
@@ -64,6 +65,12 @@ public final class LabTestCommand implements Callable<Integer> {
       description = "Select only the tests that the changes since this commit or branch affect.")
   private Optional<String> since = Optional.empty();
 
+  @Option(
+      names = "--docker",
+      paramLabel = "VERSION",
+      description = "Docker Engine of the nodes: 26 (default), 28 or 29. Implies --force.")
+  private Optional<String> docker = Optional.empty();
+
   @Override
   public Integer call() throws InterruptedException {
     boolean list = !names.isEmpty() && names.getFirst().equals("ls");
@@ -119,9 +126,9 @@ public final class LabTestCommand implements Callable<Integer> {
     boolean passed = true;
     for (Shard shard : shards) {
       System.out.println(shard.name());
-      try (ShardRunner runner = new ShardRunner()) {
+      try (ShardRunner runner = new ShardRunner(docker.map(LabDockerVersion::parse))) {
         for (Entry entry : shard.entries()) {
-          if (force || !results.hasPassed(entry, onlyFailed)) {
+          if (force || docker.isPresent() || !results.hasPassed(entry, onlyFailed)) {
             passed &= run(runner, entry, results);
           }
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.lab.real.Checkout;
 import org.personalcontainers.lab.real.HostFiles;
+import org.personalcontainers.lab.real.LabDockerVersion;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabHome;
 import org.personalcontainers.lab.real.LabName;
@@ -35,7 +36,12 @@ final class ShardRunner implements AutoCloseable {
           LabHome.fromEnvironment(),
           new LabName("shard-" + ProcessHandle.current().pid()),
           _ -> {});
+  private final Optional<LabDockerVersion> docker;
   private Optional<String> sharedBy = Optional.empty();
+
+  ShardRunner(Optional<LabDockerVersion> docker) {
+    this.docker = docker;
+  }
 
   /** Returns whether the entry passed. */
   boolean run(Entry entry, Path log) throws InterruptedException {
@@ -83,6 +89,7 @@ final class ShardRunner implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-D" + SlowStepLog.PROPERTY + "=true");
     command.add("-D" + RealLab.FAST_DISKS + "=" + !entry.needsSlowDisks());
+    docker.ifPresent(version -> command.add("-Dlab.docker=" + version));
     entry.sharedLab().ifPresent(_ -> command.add("-Dlab.shared=" + sharedLab.name()));
     if (entry.isClass() || entry.isDrill()) {
       // These only wait for the nodes, which need the CPU time more than the optimizing compiler.
