@@ -48,7 +48,7 @@ stacks/{gitea,miniflux,mosquitto,node-red,radicale,syncthing,wordpress}/**:
   [catalogue-apps, DemoTest, TutorialTest, NewcomerInBrowserTest, SourceOnNodesTest]
 
 # Features
-ui/**: [ui, SmokeTest, AppLoginOnNodesTest, SourceOnNodesTest, files]
+ui/**: [ui, SmokeTest, AppLoginOnNodesTest, SourceOnNodesTest, files, real-images]
 "{acme,**/core/acme,**/cli/cert,**/workload/certificates}/**":
   [ingress, apps, catalogue, SmokeTest, AcmeProcessTest, RealZoneContractTest, AppLoginOnNodesTest,
    UnattendedNodeTest]

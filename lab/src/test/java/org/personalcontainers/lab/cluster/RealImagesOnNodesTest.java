@@ -228,9 +228,22 @@ class RealImagesOnNodesTest {
     return Duration.between(Instant.parse(stopped), Instant.ofEpochMilli(Long.parseLong(started)));
   }
 
-  /** The nodes pull this name through their mirror, where the plan cannot read its volumes. */
   @Test
   @Order(4)
+  void webUiShowsThePull() throws Exception {
+    server.outputWithin(TIMEOUT, "sh", "-ec", PUSH_WITH_NEW_LAYER, "17.3");
+    lab.slow(server.name(), rate("4mbit"));
+    try {
+      new BrowserTests(lab, image("17.3"), "unused.test").run("tests/pull.spec.ts");
+    } finally {
+      lab.restoreSpeed(server.name());
+    }
+    assertHasTable("pg17");
+  }
+
+  /** The nodes pull this name through their mirror, where the plan cannot read its volumes. */
+  @Test
+  @Order(5)
   void dataInAVolumeThatThePlanDidNotKnowIsReportedAndKept() {
     LabStack.runningNodes(lab)
         .forEach(node -> assertFalse(node.run("docker", "inspect", "postgres:17").ok()));
@@ -250,7 +263,7 @@ class RealImagesOnNodesTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void bothLayoutsKeepTheirTableInAPowerCut() {
     for (String stack : STACKS) {
       ClusterHealthCheck.await(lab, TIMEOUT);
@@ -263,7 +276,7 @@ class RealImagesOnNodesTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void restoreBringsBackTheTableAndTheFilesBesideIt() {
     String note = "/var/lib/postgresql/note";
     STACKS.forEach(stack -> assertTrue(awaitDatabase(stack).exec("echo kept > " + note).ok()));
