@@ -64,6 +64,15 @@ class TaskErrorsTest extends StackDaemonFixture {
   }
 
   @Test
+  void reportsFailedPullOfTaskThatIsStillPreparing() {
+    String status = "\"State\":\"preparing\",\"Err\":\"failed to resolve reference: dial tcp\"";
+
+    Optional<String> error = taskError(NO_UPDATE, task("blog:1", "2026-11-29T10:00:07Z", status));
+
+    assertEquals("cannot pull image blog:1 (on pi2)", error.orElseThrow().split(": ", 2)[0]);
+  }
+
+  @Test
   void unscheduledTaskHasNoNode() {
     String noSuitableNode = "no suitable node (scheduling constraints not satisfied on 3 nodes)";
     String pending = "\"State\":\"pending\",\"Message\":\"pending task scheduling\",\"Err\":\"%s\"";
