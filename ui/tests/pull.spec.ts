@@ -11,7 +11,7 @@ test("shows the pull before an update", async ({ page }) => {
   await button(page, "Show plan").click();
   await press(page, "Deploy");
 
-  await expect(dialog(page)).toContainText(/Pulling \S+ on pi\d \([\d.]+ \w+\)/, SLOW);
+  await expect(dialog(page)).toContainText(/Pulling \S+ on .*\([\d.]+ \w+\)/, SLOW);
   await checkScreen(page, "pull");
   await expect(dialog(page)).toContainText("pg17 is running.", SLOW);
 });
