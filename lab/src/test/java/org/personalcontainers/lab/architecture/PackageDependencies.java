@@ -239,6 +239,7 @@ record PackageDependencies(String root) {
                   "manager.store.secret",
                   "manager.workload.check",
                   "manager.workload.deploy",
+                  "manager.workload.image",
                   "manager.workload.ownership",
                   "manager.workload.secret",
                   "manager.workload.stack")),
