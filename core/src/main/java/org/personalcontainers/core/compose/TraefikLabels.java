@@ -138,8 +138,7 @@ public final class TraefikLabels {
     });
     plain.removeIf(name -> chains.contains(lowerCase(name)));
     if (!plain.containsAll(chained)) {
-      return Optional.of(
-          "a Traefik chain must list only middlewares that the same service defines, and no chain among them");
+      return Optional.of("a Traefik chain lists another chain, or a middleware of another service");
     }
     return Optional.of(
             "the Traefik routers or chains name more than " + MAX_MIDDLEWARES + " middlewares")

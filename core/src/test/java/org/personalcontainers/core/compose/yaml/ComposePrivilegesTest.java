@@ -147,8 +147,8 @@ class ComposePrivilegesTest {
           logging: {options: {cache-max-file: "9000000000000000000"}} | option cache-max-file
           ulimits: {rtprio: 99} | ulimits: rtprio
           oom_score_adj: -1000 | oom_score_adj
-          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b,b", "traefik.http.middlewares.b.Chain.middlewares=c,c", "traefik.http.middlewares.c.compress=true"]} | no chain
-          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=elsewhere"]} | no chain
+          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=b,b", "traefik.http.middlewares.b.Chain.middlewares=c,c", "traefik.http.middlewares.c.compress=true"]} | lists another chain
+          deploy: {labels: ["traefik.http.middlewares.a.chain.middlewares=elsewhere"]} | lists another chain
           deploy: {labels: ["traefik.http.middlewares.a.replacepathregex.replacement=$$1$$1"]} | at most once
           """)
   void refusesSettingThatCanStopDockerOrTheIngress(String service, String expected) {
