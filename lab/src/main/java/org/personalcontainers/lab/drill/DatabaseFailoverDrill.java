@@ -32,7 +32,7 @@ record DatabaseFailoverDrill(
   private static final int ROUNDS = 3;
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  /** Defines a function that puts a line of shell in front of a program. */
+  /** Defines wrap, which replaces a program with a script that runs one command before it. */
   private static final String WRAP =
       """
       wrap() {

@@ -128,7 +128,7 @@ public final class TaskErrors {
       case "failed", "rejected" -> true;
       case "complete" -> !job;
       case "pending" -> !status.path("Err").asText().isEmpty();
-      // From 29.7, Docker keeps a task in this state after a temporary error, such as of the DNS.
+      // From Docker 29.7, a task stays in this state if its pull fails with a DNS error.
       case "preparing" -> ImageErrors.PULL_FAILED.matcher(status.path("Err").asText()).find();
       default -> false;
     };

@@ -9,21 +9,15 @@ import org.personalcontainers.manager.access.Caller;
 public interface RequestContext {
   /** Returns a context without parameters, for a change that the manager makes on its own. */
   static RequestContext of(Caller caller) {
-    return new RequestContext() {
-      @Override
-      public Caller caller() {
-        return caller;
-      }
-
-      @Override
-      public <T> Optional<T> query(ApiParameter<T> parameter) {
-        return Optional.empty();
-      }
-    };
+    return withoutParameters(caller, Optional.empty());
   }
 
-  /** Returns a context for a deployment whose plan no user confirms. */
+  /** Returns a context for a deployment that starts without a user's confirmation. */
   static RequestContext unattended(Caller caller, String cause) {
+    return withoutParameters(caller, Optional.of(cause));
+  }
+
+  private static RequestContext withoutParameters(Caller caller, Optional<String> cause) {
     return new RequestContext() {
       @Override
       public Caller caller() {
@@ -37,7 +31,7 @@ public interface RequestContext {
 
       @Override
       public Optional<String> cause() {
-        return Optional.of(cause);
+        return cause;
       }
     };
   }

@@ -157,7 +157,7 @@ public record ImageVolumeCheck(
   private ApiException wouldDelete(Unplanned found) {
     return ApiException.conflict(
         found.describe() + ", which this change would delete; nothing was changed",
-        "first deploy the stack's current file again (with Git, revert the commit and run pcctl source sync --force), which keeps the data or shows it as temporary; to delete the data instead, remove the stack and deploy it again");
+        "deploy the stack's current file again first; its plan keeps the data or lists it as temporary; for a Git source, revert the commit and run pcctl source sync SOURCE --force; to delete the data instead, remove the stack and deploy it again");
   }
 
   /** Returns what the plan of a removal must say. */
