@@ -798,6 +798,12 @@
                       <missingSrc>ignore</missingSrc>
                     </data>
                     <data>
+                      <src>${project.basedir}/src/heal-fix/sync-marks.c</src>
+                      <dst>/usr/share/personal-containers/heal-fix/sync-marks.c</dst>
+                      <type>file</type>
+                      <missingSrc>ignore</missingSrc>
+                    </data>
+                    <data>
                       <src>${deb}/files/changelog.gz</src>
                       <dst>/usr/share/doc/${deb.package}/changelog.gz</dst>
                       <type>file</type>

@@ -147,6 +147,7 @@ block-volumes:
 
 healing:
   - HealFixOnNodesTest
+  - PowerCutInWriteTest
   - drill heal-race
 
 block-devices:
