@@ -13,6 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests when {@code ./pcctl} builds. It runs in a small checkout whose fake Maven records each call
@@ -170,6 +172,29 @@ final class CheckoutScriptTest {
     assertEquals("", Files.readString(aptCalls), "only the lab installs packages");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "opt/homebrew/opt/openjdk@25/libexec/openjdk.jdk/Contents/Home",
+        "usr/local/opt/openjdk/libexec/openjdk.jdk/Contents/Home",
+        "home/linuxbrew/.linuxbrew/opt/openjdk/libexec",
+        "Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home"
+      })
+  void findsJdkOfHomebrewOrJavaHome(String directory) throws Exception {
+    Path system = checkoutDirectory.resolve("system");
+    Path jdk = system.resolve(directory);
+    Files.createDirectories(jdk.getParent());
+    Files.createSymbolicLink(jdk, Path.of(System.getProperty("java.home")));
+    writeScript(
+        Files.createDirectories(system.resolve("usr/libexec")).resolve("java_home"),
+        "#!/bin/sh\nls -d '" + system + "'/Library/Java/*/*/Contents/Home");
+
+    ProcessResult result =
+        ProcessResult.run(checkoutDirectory, environmentWith(""), List.of("./pcctl", "version"));
+
+    assertTrue(result.out().startsWith(VERSION), result.err());
+  }
+
   @Test
   void jreRunsExistingBuildButCannotBuild() throws Exception {
     Map<String, String> withAJre = environmentWith(jre().toString());
@@ -283,6 +308,8 @@ final class CheckoutScriptTest {
     assertTrue(script.contains(" /usr/lib/jvm/* ") && script.contains("command -v java"));
     return script
         .replace("/usr/lib/jvm/", "\"$home\"/jvm/")
+        .replaceAll(
+            "/usr/libexec/|/opt/homebrew/|/usr/local/opt/|/home/linuxbrew/", "\"\\$home\"/system$0")
         .replace("command -v mvn", "test -x '" + temporary.resolve("bin/mvn") + "'")
         .replace("command -v java", "command -v no-java");
   }
