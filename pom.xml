@@ -776,6 +776,12 @@
                       <missingSrc>ignore</missingSrc>
                     </data>
                     <data>
+                      <src>${deb}/files/journald.conf</src>
+                      <dst>/usr/lib/systemd/journald.conf.d/60-${deb.package}.conf</dst>
+                      <type>file</type>
+                      <missingSrc>ignore</missingSrc>
+                    </data>
+                    <data>
                       <src>${deb}/files/tmpfiles.conf</src>
                       <dst>/usr/lib/tmpfiles.d/${deb.package}.conf</dst>
                       <type>file</type>
