@@ -54,6 +54,7 @@ tutorial:
 
 ingress:
   - CertificatesOnNodesTest
+  - HostNetworkOnNodesTest
   - IngressOnNodesTest
   - WildcardsOnNodesTest
 

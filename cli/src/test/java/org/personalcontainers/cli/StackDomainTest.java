@@ -71,6 +71,18 @@ final class StackDomainTest extends ShopStackFixture {
   }
 
   @Test
+  void routesServiceOnHostNetworkAndSaysThatItsPortStaysOpen() throws IOException {
+    CliResult result =
+        deploy(
+            "shop",
+            "services: {web: {image: a, network_mode: host}}",
+            "--domain=a.example.org=web:8123");
+
+    assertTrue(result.out().endsWith("https://a.example.org\n"), result.out() + result.err());
+    assertTrue(result.err().contains("its own port stays open in the LAN"), result.err());
+  }
+
+  @Test
   void routesLoopbackPortWithoutWarning() throws IOException {
     CliResult result =
         deploy(
@@ -92,7 +104,7 @@ final class StackDomainTest extends ShopStackFixture {
           {a: {image: a}} | x.org=b | with one of: a
           {a: {image: a}} | x.org=a:0 | invalid port
           {a: {image: a}} | x.org=a:1,x.org=a:2 | is given twice
-          {a: {image: a, network_mode: host}} | x.org=a:1 | network_mode
+          {a: {image: a, network_mode: host}} | x.org | --domain x.org=a:PORT
           {a: {image: a, deploy: {labels: [traefik.enable=true]}}} | x.org=a:1 | routes it already
           """)
   void explainsRouteThatCannotBeAdded(String services, String domain, String expected)

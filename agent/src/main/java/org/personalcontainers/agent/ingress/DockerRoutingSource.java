@@ -96,9 +96,11 @@ final class DockerRoutingSource implements RoutingSource {
     List<String> ids =
         services.stream().map(service -> RoutingSnapshot.text(service, "ID")).toList();
     List<ObjectNode> tasks = new ArrayList<>();
+    HostNetworkTasks onHost = new HostNetworkTasks();
     for (List<String> batch : ids.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {
-      tasks.addAll(session.list(runningTasksPath(batch), ResponseFilter::task));
+      tasks.addAll(session.list(runningTasksPath(batch), onHost::filter));
     }
+    onHost.attach(session);
     return tasks;
   }
 

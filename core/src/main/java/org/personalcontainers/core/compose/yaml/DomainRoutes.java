@@ -99,12 +99,6 @@ final class DomainRoutes {
   private YamlNode.Mapping add(
       YamlNode.Mapping document, Target target, List<DomainName> hosts, String stack) {
     ComposeNode service = root.descendant("services", target.service()).orElseThrow();
-    if (service.child("network_mode").isPresent()) {
-      throw new InvalidValueException(
-          "domain %s cannot lead to service %s, which uses the host's network"
-              .formatted(hosts.getFirst(), target.service()),
-          "remove network_mode, or pass --domain none");
-    }
     if (ComposeLabels.of(service.descendant("deploy", "labels"))
         .containsKey(TraefikLabels.ENABLE)) {
       throw new InvalidValueException(

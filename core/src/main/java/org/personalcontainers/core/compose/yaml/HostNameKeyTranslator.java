@@ -72,12 +72,17 @@ record HostNameKeyTranslator(
     return labels;
   }
 
-  /** Adds the labels to a service, and attaches it to a network of the ingress. */
+  /**
+   * Adds the labels to a service, and attaches it to a network of the ingress. On the host's
+   * network, the ingress reaches it at the address of its node.
+   */
   static YamlNode.Mapping withRoute(
       YamlNode.Mapping document, String target, Map<String, String> labels) {
+    ComposeNode root = new ComposeNode(KeyPath.ROOT, document);
     return YamlTreeEdits.updateService(
-        NetworkAttachments.attach(
-            document, target, ingressNetwork(new ComposeNode(KeyPath.ROOT, document), target)),
+        root.descendant("services", target, "network_mode").isPresent()
+            ? document
+            : NetworkAttachments.attach(document, target, ingressNetwork(root, target)),
         target,
         service ->
             YamlTreeEdits.update(

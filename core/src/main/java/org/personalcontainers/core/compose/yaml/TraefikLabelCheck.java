@@ -124,12 +124,16 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
   private void checkNetwork(ComposeNode service) {
     Optional<ComposeNode> networks =
         service.child("networks").filter(list -> !list.names().isEmpty());
-    boolean isReachable =
+    List<String> keys =
         networks
-            .map(list -> list.names().stream().flatMap(name -> name.text().stream()))
-            .orElseGet(() -> Stream.of(ComposeReferenceCheck.DEFAULT_NETWORK))
-            .anyMatch(this::isTraefikNetwork);
-    if (!isReachable) {
+            .map(list -> list.names().stream().flatMap(name -> name.text().stream()).toList())
+            .orElse(List.of(ComposeReferenceCheck.DEFAULT_NETWORK));
+    if (keys.stream().anyMatch(key -> isNamed(key, "host"))) {
+      diagnostics.warn(
+          service,
+          "the service is on the host's network, so its own port stays open in the LAN, without HTTPS and without the cluster's login",
+          "turn on the app's own login");
+    } else if (keys.stream().noneMatch(this::isTraefikNetwork)) {
       diagnostics.warn(
           networks.orElse(service),
           "Traefik in the core stack can reach only services in the networks proxy_isolated and proxy_traefik",
@@ -137,11 +141,20 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
     }
   }
 
+  private boolean isTraefikNetwork(String key) {
+    return isNamed(key, IngressNetworks.SHARED)
+        || (key.equals(IngressNetworks.ISOLATED) && swarmName(key).isPresent());
+  }
+
+  private boolean isNamed(String key, String name) {
+    return swarmName(key).equals(Optional.of(name));
+  }
+
   /**
    * A network that is not external is prefixed with the stack name, so its key alone does not
    * match.
    */
-  private boolean isTraefikNetwork(String key) {
+  private Optional<String> swarmName(String key) {
     Optional<ComposeNode> network = root.descendant("networks", key);
     Optional<ComposeNode> external =
         network.flatMap(node -> node.child("external")).filter(node -> !node.hasText("false"));
@@ -149,8 +162,6 @@ record TraefikLabelCheck(ComposeDiagnostics diagnostics, ComposeNode root) {
         .flatMap(node -> node.child("name"))
         .or(() -> external.flatMap(node -> node.child("name")))
         .flatMap(ComposeNode::text)
-        .or(() -> external.map(_ -> key))
-        .filter(name -> name.equals(IngressNetworks.SHARED) || key.equals(IngressNetworks.ISOLATED))
-        .isPresent();
+        .or(() -> external.map(_ -> key));
   }
 }

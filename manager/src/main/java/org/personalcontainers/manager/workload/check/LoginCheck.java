@@ -108,7 +108,11 @@ public record LoginCheck(ClusterState state, StackName name) {
         .flatMap(HostAccess::lanAddress)
         .ifPresent(address -> ways.add("at its LAN address " + address));
     NetworkAttachments.sharedNetworks(file, service)
-        .forEach(network -> ways.add("from the network " + network));
+        .forEach(network ->
+            ways.add(
+                network.equals("host")
+                    ? "on its own port in the LAN"
+                    : "from the network " + network));
     if (labels.keySet().stream()
         .anyMatch(label -> label.matches("(?i)traefik\\.(tcp|udp)\\.routers\\..*"))) {
       ways.add("through its TCP or UDP router");
