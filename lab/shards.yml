@@ -91,6 +91,7 @@ monitoring:
 
 diagnostics:
   - HostChecksOnNodeTest
+  - ChangedAddressOnNodesTest
   - AlertsOnNodesTest lab=alerts
   - TopOnNodesTest lab=alerts
   - drill health

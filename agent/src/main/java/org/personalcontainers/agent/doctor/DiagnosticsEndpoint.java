@@ -86,7 +86,8 @@ public final class DiagnosticsEndpoint {
             () -> new HostChecks(status, sources.facts().get(), expected, member).evaluate()));
     probes.add(start("hardware", () -> List.of(hardware.pageSize(), hardware.sdCard(status))));
     probes.add(start("dns", () -> List.of(resolveRegistry())));
-    if (member) {
+    // With another address, these fail too, and their remedies would mislead.
+    if (member && HostChecks.changedAddress(status).isEmpty()) {
       probes.add(start("ports", sources.network().get()::ports));
       probes.add(start("overlay", sources.network().get()::overlay));
       expected

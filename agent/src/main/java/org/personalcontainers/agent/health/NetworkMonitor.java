@@ -43,6 +43,7 @@ public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {
   private final Consumer<String> log;
   private final CachedFact<SortedSet<ClusterPort>> listening;
   private final Map<NodeName, PeerProbeHistory> histories = new ConcurrentHashMap<>();
+  private final AddressChangeDetector addressChanges;
   private volatile SortedMap<NodeName, InetAddress> nodes = new TreeMap<>();
   private volatile boolean answersUdpProbes;
   private Optional<UdpProbeResponder> responder = Optional.empty();
@@ -63,6 +64,7 @@ public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {
     this.hosts = hosts;
     this.runner = runner;
     this.log = log;
+    this.addressChanges = new AddressChangeDetector(root, AddressChangeDetector::answersPing);
     this.listening =
         new CachedFact<>(
             LISTENING_TTL, System::nanoTime, () -> Fact.known(ListeningPorts.read(root)));
@@ -72,7 +74,10 @@ public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {
   public Fact<NetworkHealth> get() {
     long now = System.nanoTime();
     List<NetworkHealth.Peer> peers =
-        peers().stream().flatMap(peer -> history(peer).report(peer, now).stream()).toList();
+        peers().stream()
+            .flatMap(peer -> history(peer).report(peer, now).stream())
+            .map(peer -> peer.withOtherAddresses(addressChanges.otherAddresses(peer.node())))
+            .toList();
     return Fact.known(new NetworkHealth(answersUdpProbes, peers));
   }
 
@@ -127,7 +132,13 @@ public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {
             addresses.entrySet(),
             peer ->
                 PortProber.probe(own, peer.getValue(), history(peer.getKey()).listening(), manager))
-        .forEach((peer, result) -> results.put(peer.getKey(), result));
+        .forEach((peer, result) -> {
+          results.put(peer.getKey(), result);
+          addressChanges.update(
+              peer.getKey(),
+              new IpAddress(peer.getValue().getHostAddress()),
+              !result.open().isEmpty());
+        });
     return results;
   }
 

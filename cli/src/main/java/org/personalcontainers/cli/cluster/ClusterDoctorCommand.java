@@ -20,6 +20,7 @@ import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.doctor.DiagnosticCheck;
 import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.doctor.HostChecks;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
@@ -85,7 +86,20 @@ final class ClusterDoctorCommand {
         }
         return checkNode(resolver, Optional.of(e), cli);
       }
-      return reportCluster(manager, report, cli);
+      return onNode && hasChangedAddress(resolver, report)
+          ? checkNode(resolver, Optional.empty(), cli)
+          : reportCluster(manager, report, cli);
+    }
+  }
+
+  /** A manager on such a node reaches no agent, so its report would not show the cause. */
+  private static boolean hasChangedAddress(EndpointResolver resolver, DiagnosticReport report) {
+    try (ApiClient agent = resolver.agent().withoutRetries()) {
+      return !report.nodes().contains(agent.send(AgentEndpoints.LIST_JOIN_REQUESTS).self())
+          && agent.send(AgentEndpoints.RUN_DIAGNOSTICS.call()).results().stream()
+              .anyMatch(result -> result.check().equals(HostChecks.ADDRESS_CHECK));
+    } catch (CliException agentIsDown) {
+      return false;
     }
   }
 

@@ -3,6 +3,7 @@ package org.personalcontainers.core.doctor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
@@ -31,6 +33,9 @@ public record HostChecks(
     NodeStatus status, HostFacts facts, DiagnosticRequest expected, boolean member) {
   /** The checks that report what an adoption takes over. */
   public static final Set<String> LEFTOVER_CHECKS = Set.of("leftover-swarm", "leftover-gluster");
+
+  /** The check that has a result only if the node's address has changed. */
+  public static final String ADDRESS_CHECK = "address";
 
   private static final int OLDEST_DOCKER = 25;
 
@@ -79,6 +84,7 @@ public record HostChecks(
                 dockerVersion(),
                 dockerConfig(),
                 glusterVersion()));
+    changedAddress(status).filter(_ -> member).ifPresent(results::addFirst);
     facts.resticVersion().map(this::resticVersion).ifPresent(results::add);
     if (!member && hasClusterData()) {
       results.add(lostIdentity());
@@ -91,6 +97,35 @@ public record HostChecks(
 
   private DiagnosticCheck check(String name) {
     return DiagnosticCheck.on(status.node(), name);
+  }
+
+  /** Returns what to do about a node that no longer has its address. */
+  public static String changedAddressRemedy(IpAddress old) {
+    return "Reserve %s for the node in your router, and reboot the node.\nTo keep the new address instead, enter it on another node with: pcctl cluster edit"
+        .formatted(old);
+  }
+
+  /** Returns a failure if the node no longer has the address under which the cluster knows it. */
+  public static Optional<DiagnosticResult> changedAddress(NodeStatus status) {
+    Set<IpAddress> current =
+        status.machine().ifKnown().map(machine -> machine.addresses().keySet()).orElse(Set.of());
+    return status
+        .host()
+        .ifKnown()
+        .map(host -> host.hosts().get(status.node()))
+        .filter(old -> !current.isEmpty() && !current.contains(old))
+        .map(old ->
+            DiagnosticCheck.on(status.node(), ADDRESS_CHECK)
+                .failed(
+                    "The node's address has changed from %s to %s."
+                        .formatted(
+                            old,
+                            current.stream()
+                                .filter(address -> address.isIpv4() == old.isIpv4())
+                                .map(IpAddress::value)
+                                .reduce((list, next) -> list + " or " + next)
+                                .orElse("none")),
+                    changedAddressRemedy(old)));
   }
 
   private DiagnosticResult kernelModules() {

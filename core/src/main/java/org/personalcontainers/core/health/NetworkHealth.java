@@ -1,7 +1,9 @@
 package org.personalcontainers.core.health;
 
 import java.util.List;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.spec.StoredDefault;
 
 /**
  * The health of the connections from a node to the other nodes.
@@ -19,11 +21,29 @@ public record NetworkHealth(boolean answersUdpProbes, List<Peer> peers) {
    *
    * @param blocked the ports that failed repeatedly while other ports answered
    * @param agentResponds whether its agent answered a UDP probe; the kernel answers TCP probes
+   * @param otherAddresses where the machine of an unreachable node answers instead
    */
   public record Peer(
-      NodeName node, Reachability reachability, List<ClusterPort> blocked, boolean agentResponds) {
+      NodeName node,
+      Reachability reachability,
+      List<ClusterPort> blocked,
+      boolean agentResponds,
+      @StoredDefault("[]") List<IpAddress> otherAddresses) {
     public Peer {
       blocked = List.copyOf(blocked);
+      otherAddresses = List.copyOf(otherAddresses);
+    }
+
+    public Peer(
+        NodeName node,
+        Reachability reachability,
+        List<ClusterPort> blocked,
+        boolean agentResponds) {
+      this(node, reachability, blocked, agentResponds, List.of());
+    }
+
+    public Peer withOtherAddresses(List<IpAddress> addresses) {
+      return new Peer(node, reachability, blocked, agentResponds, addresses);
     }
   }
 

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
+import org.personalcontainers.core.doctor.HostChecks;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
 import org.personalcontainers.manager.cluster.join.RevocationList;
@@ -49,7 +52,16 @@ final class NodeHealthCheck implements HealthCheck {
     boolean isRejected =
         input.cluster().observations().get(node) instanceof Observation.Unreachable failed
             && failed.identity().isPresent();
-    if (instructions.isEmpty() && !isRejected && isRunningWithoutAgent(node, input)) {
+    Optional<IpAddress> newAddress = newAddress(node, input);
+    if (newAddress.isPresent()) {
+      IpAddress old = input.cluster().spec().node(node).orElseThrow().address();
+      findings.warning(
+          FindingCode.NODE_UNREACHABLE,
+          EventSubject.node(node),
+          "Node %s does not respond, because its address has changed from %s to %s."
+              .formatted(node, old, newAddress.get()),
+          HostChecks.changedAddressRemedy(old));
+    } else if (instructions.isEmpty() && !isRejected && isRunningWithoutAgent(node, input)) {
       findings.warning(
           FindingCode.AGENT_UNRESPONSIVE,
           EventSubject.node(node),
@@ -64,6 +76,22 @@ final class NodeHealthCheck implements HealthCheck {
           instructions.orElseGet(
               () -> "Check its power and network." + replacementAdvice(node, input)));
     }
+  }
+
+  /**
+   * Returns an address at which another node has seen the machine, and that is not the cluster's.
+   */
+  private static Optional<IpAddress> newAddress(NodeName node, HealthInput input) {
+    ClusterSpec spec = input.cluster().spec();
+    return input.nodes().values().stream()
+        .flatMap(report -> report.health().network().ifKnown().stream())
+        .flatMap(network -> network.peers().stream())
+        .filter(peer -> peer.node().equals(node))
+        .flatMap(peer -> peer.otherAddresses().stream())
+        .filter(address -> !spec.ingress().vip().equals(Optional.of(address)))
+        .filter(
+            address -> spec.nodes().values().stream().noneMatch(it -> it.address().equals(address)))
+        .findFirst();
   }
 
   /** A probe that the agent answered can be older than a power cut, so it does not count. */

@@ -20,6 +20,7 @@ import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NetworkHealth.Peer;
 import org.personalcontainers.core.health.NetworkHealth.Reachability;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.control.state.BlockVolumeFixture;
@@ -94,6 +95,18 @@ class NetworkHealthCheckTest {
   @Test
   void probeFromBeforeAPowerCutDoesNotShowThatTheNodeRuns() {
     assertEquals(List.of("NODE_UNREACHABLE node/pi2"), inputs.unreachable(PI2).summary());
+  }
+
+  @Test
+  void namesNewAddressOfUnreachableNode() {
+    Peer moved =
+        fails(PI2, Reachability.UNREACHABLE)
+            .withOtherAddresses(List.of(new IpAddress("192.168.1.99")));
+    inputs.unreachable(PI2).network(PI1, peers(moved)).network(PI3, peers(moved));
+
+    assertEquals(
+        "Node pi2 does not respond, because its address has changed from 192.168.1.12 to 192.168.1.99.",
+        onlyFinding("NODE_UNREACHABLE node/pi2").message());
   }
 
   @Test
