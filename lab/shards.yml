@@ -54,6 +54,7 @@ tutorial:
 
 ingress:
   - CertificatesOnNodesTest
+  - DomainOnNodeTest
   - HostNetworkOnNodesTest
   - IngressOnNodesTest
   - WildcardsOnNodesTest

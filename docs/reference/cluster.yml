@@ -227,7 +227,7 @@ ingress:
   zones:
     example.org:
       # The DNS provider. Use rfc2136 for a name server that accepts dynamic updates.
-      # Type: rfc2136, cloudflare or digitalocean. Required.
+      # Type: rfc2136, cloudflare, digitalocean or duckdns. Required.
       provider: rfc2136
 
       # The name of the secret that holds the API token, or the base64 TSIG key for rfc2136.
@@ -253,13 +253,18 @@ ingress:
   # Type: list of domain names without "*.", each in a zone above. Default: none.
   wildcards: [example.org]
 
-  # Keeps the A records of public domains in the zones above at the cluster's public address.
+  # Keeps the A records of public domains in the zones above at an address of the cluster.
   # See docs/guides/internet.md.
   # Type: mapping. Default: none.
   dynamic_dns:
     # Whether records are updated.
     # Type: true or false. Default: true.
     enabled: true
+
+    # The address of the records: that of the router, or the floating address. Without a floating
+    # address, lan selects the first ingress node.
+    # Type: public or lan. Default: public.
+    address: public
 
     # Further names to update, even if the cluster did not create their records.
     # Type: list of domain names, each in a zone above. Default: none.

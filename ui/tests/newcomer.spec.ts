@@ -17,6 +17,10 @@ import {
 
 // The tests run in order, and start with a cluster on which nothing is deployed.
 
+// These belong to the lab's stand-in for DuckDNS.
+const DOMAIN = "myhome.duckdns.org";
+const TOKEN = "064a0540-864c-4f0f-8bf5-23857452b0c1";
+
 const fill = (page: Page, label: string, text: string) => page.getByLabel(label, { exact: true }).fill(text);
 
 const expectStatus = (host: string, status: string, ...options: string[]) =>
@@ -49,15 +53,19 @@ test("sets the domain and the floating address, and deploys a catalogue app", as
   await expect(button(page, "Set up: Backups")).toBeVisible();
   await checkScreen(page, "overview-new");
   await button(page, "Set up: Domain and certificates").click();
-  await fill(page, "Domain", "lab.test");
+  await fill(page, "Domain", DOMAIN);
+  await fill(page, "Token", "wrong");
+  await fill(page, "E-mail address", "me@lab.test");
+  await fill(page, "Floating address", clusterStatus().nodes[0]!.address!.replace(/\d+$/, "9"));
+  await checkScreen(page, "domain");
   await press(page, "Show plan");
+  await expect(dialog(page)).toContainText("DuckDNS rejected the token", SLOW);
+  await fill(page, "Token", TOKEN);
+  await press(page, "Show plan");
+  await expect(dialog(page)).toContainText("will overwrite it", SLOW);
   await press(page, "Apply");
   await expect(page.getByRole("row", { name: /^core/ })).toContainText("Running", SLOW);
-  await button(page, "Set up: Floating address").click();
-  await fill(page, "Address", clusterStatus().nodes[0]!.address!.replace(/\d+$/, "9"));
-  await press(page, "Show plan");
-  await press(page, "Apply");
-  await expect(dialog(page)).toBeHidden();
+  await expect(button(page, "Set up: Floating address")).toBeHidden();
 
   await visit(page, "/deploy/catalogue");
   await expect(page.getByRole("link", { name: /^Immich/ })).toBeVisible();
@@ -66,14 +74,14 @@ test("sets the domain and the floating address, and deploys a catalogue app", as
   await expect(page.getByRole("link", { name: /^Immich/ })).toBeHidden();
   await fill(page, "Search the catalogue", "gitea");
   await page.locator("a.card").click();
-  await fill(page, "Domain", "git.lab.test");
+  await expect(page.getByLabel("Domain", { exact: true })).toHaveValue(`gitea.${DOMAIN}`);
   await page.getByText("More settings").click();
   await fill(page, "Version", "1.25.5"); // The version of the lab's image.
   await expect(page.getByRole("cell", { name: "GITEA_DOMAIN", exact: true })).toBeVisible();
   await checkScreen(page, "catalogue-app");
-  await deploy(page, "gitea", "git.lab.test");
+  await deploy(page, "gitea", `gitea.${DOMAIN}`);
   await checkScreen(page, "catalogue-deployed");
-  await expectStatus("git.lab.test", "200");
+  await expectStatus(`gitea.${DOMAIN}`, "200", "--no-insecure", "--cacert", "/root/root.pem");
 });
 
 test("backs the app up, and changes its domain", async ({ page }) => {
@@ -93,10 +101,10 @@ test("backs the app up, and changes its domain", async ({ page }) => {
   await expect(page.getByRole("row", { name: /^gitea/ })).toContainText(/Fails over.*Backed up/, SLOW);
   await link(page, "gitea").click();
   await link(page, "Edit").click();
-  await fill(page, "Domain", "code.lab.test");
-  await deploy(page, "gitea", "code.lab.test");
-  await expectStatus("code.lab.test", "200");
-  await expectStatus("git.lab.test", "404");
+  await fill(page, "Domain", `code.${DOMAIN}`);
+  await deploy(page, "gitea", `code.${DOMAIN}`);
+  await expectStatus(`code.${DOMAIN}`, "200");
+  await expectStatus(`gitea.${DOMAIN}`, "404");
 });
 
 test("edits an app with the form that created it", async ({ page }) => {
@@ -104,11 +112,11 @@ test("edits an app with the form that created it", async ({ page }) => {
   await logIn(page);
   await link(page, "Deploy").click();
   await fill(page, "Image", setting("PC_IMAGE"));
-  await fill(page, "Domain", "info.lab.test");
+  await fill(page, "Domain", `info.${DOMAIN}`);
   await fill(page, "Container port", "9898");
   await page.getByText("More options").click();
   await fill(page, "Secret variables", "HIDDEN=kept");
-  await deploy(page, "podinfo", "info.lab.test");
+  await deploy(page, "podinfo", `info.${DOMAIN}`);
   await link(page, "Show stack").click();
   await link(page, "Edit").click();
   await expect(page.getByLabel("Secret variables")).toHaveValue("HIDDEN=");
@@ -123,8 +131,8 @@ test("edits an app with the form that created it", async ({ page }) => {
   await checkScreen(page, "app-edit");
   await deploy(page, "podinfo", "8081");
   await expect(dialog(page)).toContainText("Port 8081/tcp");
-  await expectStatus("info.lab.test", "401");
-  await expectStatus("info.lab.test", "200", "-uanna:opensesame");
+  await expectStatus(`info.${DOMAIN}`, "401");
+  await expectStatus(`info.${DOMAIN}`, "200", "-uanna:opensesame");
   expect(
     on("pi1", "pcctl", "app", "exec", "podinfo", "sh", "-c", "echo $HIDDEN $(cat /run/secrets/token)"),
   ).toContain("kept mounted");
@@ -163,14 +171,14 @@ test("sets up alerts, and shows five stacks on a phone", async ({ page }) => {
     "deploy",
     setting("PC_IMAGE"),
     "--name=wiki",
-    "--domain=wiki.lab.test",
+    `--domain=wiki.${DOMAIN}`,
     "--port=9898",
   );
   await logIn(page);
   await button(page, "Set up: Alerts").click();
   await fill(page, "ntfy topic URL", "http://127.0.0.1:9/home");
   await press(page, "Apply");
-  await expect(page.getByRole("listitem").filter({ hasText: "something is wrong" })).toContainText("Done");
+  await expect(page.getByText("Finish the setup")).toBeHidden();
   await expect(page.getByText("Alerts are set up.")).toBeHidden();
   await checkScreen(page, "overview-apps");
   await link(page, "Events").click();

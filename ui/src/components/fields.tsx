@@ -14,6 +14,8 @@ export type Field = {
   rows?: number;
   hint?: string;
   autocomplete?: string;
+  /** The field is shown only while this returns true. */
+  when?: (values: Values) => boolean;
 };
 
 export const optionsOf = (values: string[]) => Object.fromEntries(values.map((value) => [value, value]));
@@ -79,14 +81,16 @@ export function Fields({
 }) {
   return (
     <>
-      {fields.map((field) => (
-        <Input
-          key={field.name}
-          field={field}
-          value={values[field.name] ?? ""}
-          onChange={(value) => onChange({ ...values, [field.name]: value })}
-        />
-      ))}
+      {fields
+        .filter(({ when }) => when?.(values) ?? true)
+        .map((field) => (
+          <Input
+            key={field.name}
+            field={field}
+            value={values[field.name] ?? ""}
+            onChange={(value) => onChange({ ...values, [field.name]: value })}
+          />
+        ))}
     </>
   );
 }

@@ -7,7 +7,7 @@ import { setUp } from "../pages/BackupsPage";
 import { setVip } from "../pages/NodesPage";
 import { ActionButton, type Action } from "./actions";
 import { Card } from "./basics";
-import { specChange } from "./plans";
+import { setDomain } from "./domain";
 
 export const hasIngress = () =>
   stacks.value!.stacks.some(({ name }) => name === "core" || name === "haproxy");
@@ -34,31 +34,6 @@ async function editSpec(query: { dry_run: boolean }, keys: Record<string, unknow
     body: { revision, yaml: document.toString({ lineWidth: 0, flowCollectionPadding: false }) },
   });
 }
-
-const setDomain = (domain?: string, email?: string): Action => ({
-  title: "Set the domain and certificates",
-  description:
-    "Point the domain and its subdomains at your router, and forward ports 80 and 443 to the cluster.",
-  confirm: "Apply",
-  fields: [
-    { name: "domain", label: "Domain", required: true, initial: domain, placeholder: "home.example.org" },
-    {
-      name: "email",
-      label: "E-mail address",
-      type: "email",
-      initial: email,
-      hint: "With an address, you accept the terms of Let's Encrypt and get trusted certificates.",
-    },
-  ],
-  command: () => "pcctl cluster edit",
-  ...specChange((query, values) =>
-    editSpec(query, {
-      "ingress.domain": values.domain?.trim(),
-      "ingress.email": values.email,
-      "stacks.core": !hasIngress() && {},
-    }),
-  ),
-});
 
 export const setAlerts = (): Action => ({
   title: "Set up alerts",
@@ -125,9 +100,9 @@ export function Checklist({ backups }: { backups?: Schemas["BackupStatus"] }) {
   const steps = [
     {
       name: "Domain and certificates",
-      why: "Serves your apps over HTTPS.",
+      why: "Serves your apps over HTTPS, also without your own domain.",
       done: email && hasIngress(),
-      action: () => setDomain(domain, email),
+      action: () => setDomain(!!spec.ingress?.dynamic_dns, domain, email),
     },
     ...(nodes.length > 1
       ? [{ name: "Floating address", why: "Answers also when a node fails.", done: vip, action: setVip }]

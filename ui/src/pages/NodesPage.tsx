@@ -4,6 +4,7 @@ import { refresh, useQuery } from "../api/useQuery";
 import { type Action, ActionButton } from "../components/actions";
 import { Card, Command, Meter, Notice, Page, State, Table, Tag } from "../components/basics";
 import { NodeState, PendingDecisions, sortedNodes, usageOf } from "../components/cluster";
+import { setDomain } from "../components/domain";
 import { specChange } from "../components/plans";
 import { nodeMetrics } from "../components/usage";
 import { pcctl, percent, printable } from "../format";
@@ -50,19 +51,23 @@ function DynamicDns() {
   const dns = useQuery(() => data(api.GET("/v1/dynamic-dns")), refresh.onStatus).value;
   if (!dns) return null;
   return (
-    <Card title="Dynamic DNS">
+    <Card
+      title="Dynamic DNS"
+      actions={
+        <ActionButton needs="admin" action={() => setDomain(!!dns.address || dns.errors.length > 0)}>
+          Set domain
+        </ActionButton>
+      }
+    >
       {dns.errors.map((error) => (
         <Notice tone="warning" title={printable(error)} />
       ))}
       {dns.address ? (
         <p>
-          The public address is <strong>{dns.address}</strong>.
+          The records point to <strong>{dns.address}</strong>.
         </p>
       ) : (
-        <p class="muted">
-          To keep your domains at a public address that changes, add <code>ingress.dynamic_dns</code> to
-          cluster.yml under Settings.
-        </p>
+        <p class="muted">With a DNS provider, the cluster keeps the records of its domains at its address.</p>
       )}
       <Table
         rows={Object.entries(dns.names)}

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.ExceptionMessages;
 import org.personalcontainers.acme.dns.WritableZone;
@@ -39,11 +40,19 @@ record Dns01Solver(WritableZone zone, Duration timeout) {
   /** Returns the failure, or empty if all authorizations are valid. */
   Optional<AcmeResponse> solve(Order order) throws AcmeException, InterruptedException {
     List<Authorization> pending = AcmeAuthorizations.pending(order);
-    List<ChallengeRecord> records = new ArrayList<>();
-    for (Authorization authorization : pending) {
-      records.add(recordFor(authorization));
+    int batchSize = zone.sharesRecords() ? 1 : Math.max(1, pending.size());
+    for (List<Authorization> batch :
+        pending.stream().gather(Gatherers.windowFixed(batchSize)).toList()) {
+      List<ChallengeRecord> records = new ArrayList<>();
+      for (Authorization authorization : batch) {
+        records.add(recordFor(authorization));
+      }
+      Optional<AcmeResponse> failure = solve(records, () -> validateAll(batch));
+      if (failure.isPresent()) {
+        return failure;
+      }
     }
-    return solve(records, () -> validateAll(pending));
+    return Optional.empty();
   }
 
   /**

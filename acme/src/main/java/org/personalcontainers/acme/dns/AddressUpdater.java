@@ -16,6 +16,8 @@ import org.personalcontainers.core.status.DnsRecordState;
 /** Updates address records. A TXT record beside each one names the cluster that created it. */
 public record AddressUpdater(
     WritableZone zone, DomainName apex, ClusterName owner, IpAddress address) {
+  private static final String MARKER = "_personal-containers.";
+
   /** Reads an {@link AddressUpdate} from stdin, and prints its result. */
   public static void main(String[] args) throws IOException, InterruptedException {
     AddressUpdate request = JsonCodec.of(AddressUpdate.class).read(System.in.readAllBytes());
@@ -28,8 +30,18 @@ public record AddressUpdater(
               request.zone().zone(),
               request.owner(),
               request.address());
-      for (DomainName name : request.names()) {
-        states.put(name, updater.update(name.value(), request.adopted().contains(name)));
+      if (request.dryRun()) {
+        // No such record exists, but the provider checks the credential.
+        updater.zone.remove(new ChallengeRecord(updater.apex, "credential-check"));
+      }
+      for (DomainName name :
+          updater.zone.sharesRecords() ? List.of(updater.apex) : request.names()) {
+        boolean adopted = request.adopted().contains(name);
+        states.put(
+            name,
+            request.dryRun()
+                ? updater.check(name.value(), adopted)
+                : updater.update(name.value(), adopted));
       }
     } catch (IOException e) {
       error = Optional.of(ExceptionMessages.of(e));
@@ -39,27 +51,52 @@ public record AddressUpdater(
     System.out.flush();
   }
 
+  /** Points the name to the address, unless its record belongs to someone else. */
   public DnsRecordState update(String name, boolean adopted)
       throws IOException, InterruptedException {
+    DnsRecordState state = check(name, adopted);
+    if (state == DnsRecordState.CURRENT) {
+      if (!adopted && !zone.sharesRecords() && !isMarked(name)) {
+        zone.write(MARKER + name, RecordType.TXT, owner.value());
+      }
+      if (!hasAddress(name)) {
+        zone.write(name, RecordType.A, address.value());
+      }
+    }
+    return state;
+  }
+
+  /** Returns the state that an update would have. */
+  private DnsRecordState check(String name, boolean adopted)
+      throws IOException, InterruptedException {
+    if (zone.sharesRecords()) {
+      // The challenges need the only TXT record, so there is none for the owner.
+      return adopted || hasAddress(name) ? DnsRecordState.CURRENT : DnsRecordState.NOT_OWNED;
+    }
     if (!zone.read(name, RecordType.CNAME).isEmpty()) {
       return DnsRecordState.ALIAS;
     }
-    String marker = "_personal-containers." + name;
-    List<String> addresses = zone.read(name, RecordType.A);
-    if (!adopted && !zone.read(marker, RecordType.TXT).contains(owner.value())) {
-      // A new record would override the user's wildcard, which may lead to a proxy or a tunnel.
-      String wildcard = name.equals(apex.value()) ? name : name.replaceFirst("[^.]+", "*");
-      if (addresses.isEmpty() && !zone.read(wildcard, RecordType.CNAME).isEmpty()) {
-        return DnsRecordState.ALIAS;
-      }
-      if (!addresses.isEmpty() || !zone.read(wildcard, RecordType.A).isEmpty()) {
-        return DnsRecordState.NOT_OWNED;
-      }
-      zone.write(marker, RecordType.TXT, owner.value());
+    if (adopted || isMarked(name)) {
+      return DnsRecordState.CURRENT;
     }
-    if (!addresses.equals(List.of(address.value()))) {
-      zone.write(name, RecordType.A, address.value());
+    if (!zone.read(name, RecordType.A).isEmpty()) {
+      return DnsRecordState.NOT_OWNED;
     }
-    return DnsRecordState.CURRENT;
+    // A new record would override the user's wildcard, which may lead to a proxy or a tunnel.
+    String wildcard = name.equals(apex.value()) ? name : name.replaceFirst("[^.]+", "*");
+    if (!zone.read(wildcard, RecordType.CNAME).isEmpty()) {
+      return DnsRecordState.ALIAS;
+    }
+    return zone.read(wildcard, RecordType.A).isEmpty()
+        ? DnsRecordState.CURRENT
+        : DnsRecordState.NOT_OWNED;
+  }
+
+  private boolean isMarked(String name) throws IOException, InterruptedException {
+    return zone.read(MARKER + name, RecordType.TXT).contains(owner.value());
+  }
+
+  private boolean hasAddress(String name) throws IOException, InterruptedException {
+    return zone.read(name, RecordType.A).equals(List.of(address.value()));
   }
 }

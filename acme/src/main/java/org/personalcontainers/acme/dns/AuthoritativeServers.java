@@ -100,6 +100,25 @@ public final class AuthoritativeServers {
     return responses > 0 || serves(resolver, recordName, challenge.text());
   }
 
+  /** Returns the records of a name according to the first server that responds, or the resolver. */
+  List<String> read(String name, int type) throws IOException {
+    for (InetAddress address : addresses()) {
+      try {
+        return values(server(address), name, type);
+      } catch (IOException unreachable) {
+        // Try the next server.
+      }
+    }
+    return values(resolver, name, type);
+  }
+
+  static List<String> values(Resolver server, String name, int type) throws IOException {
+    return query(server, Name.fromString(name, Name.root), type).stream()
+        .filter(record -> record.getType() == type)
+        .map(record -> record.rdataToString().replace("\"", ""))
+        .toList();
+  }
+
   private Resolver server(InetAddress address) {
     SimpleResolver server = new SimpleResolver(new InetSocketAddress(address, port));
     server.setTimeout(TIMEOUT);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
-import org.personalcontainers.core.acme.DnsCredential;
+import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DomainName;
 import org.shredzone.acme4j.toolbox.JSON;
 import org.shredzone.acme4j.toolbox.JSONBuilder;

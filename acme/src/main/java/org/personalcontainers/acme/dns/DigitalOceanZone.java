@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import org.personalcontainers.core.acme.DnsCredential;
+import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DomainName;
 import org.shredzone.acme4j.toolbox.JSON;
 import org.shredzone.acme4j.toolbox.JSONBuilder;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.acme.DnsCredential;
+import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DomainName;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -93,10 +93,7 @@ public final class Rfc2136Zone implements WritableZone {
       return List.of();
     }
     check(response);
-    return AuthoritativeServers.query(server, owner, code).stream()
-        .filter(record -> record.getType() == code)
-        .map(record -> record.rdataToString().replace("\"", ""))
-        .toList();
+    return AuthoritativeServers.values(server, name, code);
   }
 
   @Override

@@ -17,6 +17,11 @@ public interface WritableZone {
   /** Returns whether all responding authoritative servers serve the record. */
   boolean isPropagated(ChallengeRecord challenge) throws IOException, InterruptedException;
 
+  /** Returns whether all names of the zone have the same address and the same TXT record. */
+  default boolean sharesRecords() {
+    return false;
+  }
+
   /** The types of record that dynamic DNS uses. */
   enum RecordType {
     A,

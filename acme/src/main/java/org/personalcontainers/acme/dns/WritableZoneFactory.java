@@ -14,6 +14,7 @@ public final class WritableZoneFactory {
     return switch (config.provider()) {
       case DnsProvider.Cloudflare _ -> new CloudflareZone(config.zone(), config.credential());
       case DnsProvider.DigitalOcean _ -> new DigitalOceanZone(config.zone(), config.credential());
+      case DnsProvider.DuckDns _ -> new DuckDnsZone(config.zone(), config.credential());
       case DnsProvider.Rfc2136(var server, var key, var algorithm) ->
           new Rfc2136Zone(
               config.zone(),

@@ -115,7 +115,8 @@ public final class AotTrainingManagerApi implements AutoCloseable {
       return JsonCodec.of(StackTasks.class).write(tasks());
     }
     if (path.endsWith("/source")) {
-      StackSource empty = new StackSource("", false, "", new TreeMap<>(), new TreeMap<>());
+      StackSource empty =
+          new StackSource("", false, "", new TreeMap<>(), new TreeMap<>(), Optional.empty());
       return JsonCodec.of(StackSource.class).write(empty);
     }
     StackName name = new StackName(path.substring("/v1/stacks/".length()));

@@ -65,11 +65,9 @@ public final class ClusterCommands {
             "apply",
             "Apply a cluster.yml and wait for the cluster to converge",
             ClusterSpecCommands::applyCommand)
+        .add("domain", "Set up a domain with trusted HTTPS", ClusterDomainCommand::command)
         .add("vip", "Set or remove the floating address", ClusterSpecCommands::vipCommand)
-        .add(
-            "dns",
-            "Show the public address and the dynamic DNS records",
-            ClusterCommands::dnsCommand)
+        .add("dns", "Show the DNS records that the cluster manages", ClusterCommands::dnsCommand)
         .add("updates", "Show pending updates and reboots", ClusterCommands::updatesCommand)
         .add("upgrade", "Upgrade one node at a time", MaintenanceCommand.UPGRADE::command)
         .add("reboot", "Reboot one node at a time", MaintenanceCommand.REBOOT_CLUSTER::command)
@@ -143,10 +141,10 @@ public final class ClusterCommands {
     if (status.equals(DynamicDnsStatus.OFF)) {
       return List.of(
           TextTable.ofRow(
-              "Dynamic DNS is not running. To turn it on, add ingress.dynamic_dns to cluster.yml."));
+              "Dynamic DNS is not running. To turn it on, run: pcctl cluster domain DOMAIN"));
     }
     var rows = TextTable.builder();
-    rows.add("Public address", status.address().map(IpAddress::value).orElse("unknown"));
+    rows.add("Address", status.address().map(IpAddress::value).orElse("unknown"));
     status
         .names()
         .forEach((name, state) ->

@@ -8,32 +8,49 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.PasswordPrompt;
+import org.personalcontainers.core.api.workload.StackSource;
 import org.personalcontainers.core.compose.StackSetting;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.StackName;
 
 /** Prompts the user for the settings of a compose file that have no value yet. */
 record SettingPrompts(CliConsole console) {
   /**
-   * Returns the given values together with the user's input.
+   * Returns the given values together with the user's input. {@code --yes} accepts a proposed host
+   * name.
    *
-   * @param stored the values already stored in the cluster
+   * @param source what the cluster has stored for the stack
    */
   static VariableValues promptForMissing(
-      ComposeInput compose, VariableValues provided, VariableValues stored, Invocation cli) {
-    if (!cli.console().isTerminal() || cli.isSet(CliOptions.YES)) {
+      StackName stack,
+      ComposeInput compose,
+      VariableValues provided,
+      StackSource source,
+      Invocation cli) {
+    boolean accepts = cli.isSet(CliOptions.YES);
+    if (!cli.console().isTerminal() && !accepts) {
       return provided;
     }
-    VariableValues known = VariableValues.merge(provided, stored);
+    VariableValues known = VariableValues.merge(provided, new VariableValues(source.settings()));
     SettingPrompts prompts = new SettingPrompts(cli.console());
     SortedMap<VariableName, VariableValue> answers = new TreeMap<>();
     for (StackSetting setting : ComposeYaml.settings(compose.text(), known)) {
       VariableValues soFar = VariableValues.merge(known, new VariableValues(answers));
       boolean missing = setting.isPrompted() && soFar.find(setting.name()).isEmpty();
-      if (missing && setting.isApplicable(soFar)) {
-        answers.put(setting.name(), prompts.promptUntilValid(setting));
+      if (!missing || !setting.isApplicable(soFar)) {
+        continue;
+      }
+      Optional<String> proposal = setting.proposal(stack, source.domain()).map(DomainName::value);
+      if (accepts) {
+        proposal.ifPresent(text -> answers.put(setting.name(), setting.parse(text)));
+      } else {
+        answers.put(
+            setting.name(),
+            prompts.promptUntilValid(proposal.map(setting::withDefault).orElse(setting)));
       }
     }
     return VariableValues.merge(provided, new VariableValues(answers));

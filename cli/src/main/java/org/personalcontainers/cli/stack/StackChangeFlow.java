@@ -184,8 +184,9 @@ public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
   /** Deploys the compose file under the given name. */
   public static ExitCode deploy(
       StackName name, ComposeInput compose, VariableValues values, Invocation cli) {
-    VariableValues stored = new VariableValues(fetchSource(cli.client(), name).settings());
-    VariableValues resolved = SettingPrompts.promptForMissing(compose, values, stored, cli);
+    StackSource source = fetchSource(cli.client(), name);
+    VariableValues stored = new VariableValues(source.settings());
+    VariableValues resolved = SettingPrompts.promptForMissing(name, compose, values, source, cli);
     if (cli.isSet(StackBuilder.BUILD)) {
       resolved =
           new StackBuilder(name, compose)

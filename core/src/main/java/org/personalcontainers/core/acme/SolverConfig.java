@@ -3,6 +3,7 @@ package org.personalcontainers.core.acme;
 import java.util.List;
 import java.util.SortedMap;
 import org.personalcontainers.core.cert.ChallengeToken;
+import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsProvider;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.IpAddress;

@@ -26,7 +26,7 @@ public record SpecStackSettings(
     @StoredDefault("{}") SortedMap<VariableName, String> variables) {
   public static final VariableName INTERNAL_PORT = new VariableName("PCCTL_INTERNAL_PORT");
   private static final VariableName INTERNAL_ADDRESS = new VariableName("PCCTL_INTERNAL_ADDRESS");
-  private static final VariableName ADMIN_ENTRY_POINT = new VariableName("PCCTL_ADMIN_ENTRYPOINT");
+  public static final VariableName ADMIN_ENTRY_POINT = new VariableName("PCCTL_ADMIN_ENTRYPOINT");
   private static final VariableName TRACING_URL = new VariableName("PCCTL_TRACING_URL");
   public static final String ADDRESS_PREFIX = "PCCTL_ADDRESS_";
   private static final SettingName DOMAIN = new SettingName("domain");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.spec.StackName;
 
 /**
  * A variable that a compose file describes, so that the CLI can prompt for it.
@@ -70,6 +71,19 @@ public record StackSetting(
             .map(VariableValue::reveal)
             .filter(text -> !text.isEmpty() && !text.equals("false"))
             .isPresent();
+  }
+
+  /** Returns a host name below the cluster's domain, if this is the required one of a stack. */
+  public Optional<DomainName> proposal(StackName stack, Optional<DomainName> clusterDomain) {
+    return clusterDomain
+        .filter(
+            _ -> kind == Kind.DOMAIN && defaultText.isEmpty() && name.value().endsWith("_DOMAIN"))
+        .flatMap(
+            domain -> InvalidValueException.ifValid(() -> new DomainName(stack + "." + domain)));
+  }
+
+  public StackSetting withDefault(String text) {
+    return new StackSetting(name, kind, question, Optional.of(text), when);
   }
 
   public boolean isSecret() {

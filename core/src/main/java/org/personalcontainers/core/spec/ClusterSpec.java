@@ -111,6 +111,17 @@ public record ClusterSpec(
         || ingress.dynamicDns().flatMap(DynamicDnsSpec::urlSecret).equals(Optional.of(secret));
   }
 
+  /** Returns the address at which clients in the LAN reach the ingress. */
+  public Optional<IpAddress> lanAddress() {
+    return ingress
+        .vip()
+        .or(() ->
+            nodes.values().stream()
+                .filter(node -> ingress.isIngressNode(node.name()))
+                .map(NodeSpec::address)
+                .findFirst());
+  }
+
   /** Returns whether this is a restored cluster that must not interfere with its original. */
   public boolean isPaused() {
     return backup.filter(BackupSpec::paused).isPresent();

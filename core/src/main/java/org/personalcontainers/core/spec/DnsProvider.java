@@ -1,5 +1,7 @@
 package org.personalcontainers.core.spec;
 
+import java.util.Optional;
+
 /** The provider that hosts a DNS zone and accepts updates to it. */
 public sealed interface DnsProvider {
   /** The Cloudflare API. */
@@ -7,6 +9,18 @@ public sealed interface DnsProvider {
 
   /** The DigitalOcean API. */
   record DigitalOcean() implements DnsProvider {}
+
+  /** The DuckDNS API. A zone is one name, such as home.duckdns.org. */
+  record DuckDns() implements DnsProvider {
+    public static final DomainName PARENT = new DomainName("duckdns.org");
+
+    /** Returns the registered name that contains the domain, or empty if it is not at DuckDNS. */
+    public static Optional<DomainName> zoneOf(DomainName domain) {
+      return Optional.of(domain)
+          .filter(it -> it.isIn(PARENT) && !it.equals(PARENT))
+          .map(it -> it.lastLabels(3));
+    }
+  }
 
   /**
    * A name server that accepts RFC 2136 updates.

@@ -1,5 +1,6 @@
 package org.personalcontainers.core.spec;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** A DNS name, such as example.org, in lower case. */
@@ -18,6 +19,13 @@ public record DomainName(String value) implements StringValue<DomainName> {
   /** Returns whether this name is the given domain or a subdomain of it. */
   public boolean isIn(DomainName other) {
     return value.equals(other.value) || value.endsWith("." + other.value);
+  }
+
+  /** Returns the parent domain with at most this many labels. */
+  public DomainName lastLabels(int count) {
+    List<String> labels = List.of(value.split("\\.", -1));
+    return new DomainName(
+        String.join(".", labels.subList(Math.max(0, labels.size() - count), labels.size())));
   }
 
   @Override

@@ -237,6 +237,7 @@ record PackageDependencies(String root) {
                   "manager.store",
                   "manager.store.history",
                   "manager.store.secret",
+                  "manager.workload.certificates",
                   "manager.workload.check",
                   "manager.workload.deploy",
                   "manager.workload.image",

@@ -19,7 +19,7 @@ import org.testcontainers.images.builder.Transferable;
  * A real Knot DNS server in a container. It is authoritative for the zone and accepts updates
  * signed with a TSIG key.
  */
-public record KnotServer(ServiceContainers.Service container) {
+public record KnotServer(ServiceContainers.Service container, String zone) {
   public static final String ZONE = "lab.test";
   public static final String KEY = "acme";
   public static final String SECRET = "c2lnbmVkIGJ5IHRoZSBrZXkgb2YgdGhlIGxhYiBhbG9uZQ==";
@@ -29,21 +29,25 @@ public record KnotServer(ServiceContainers.Service container) {
 
   /** Starts a server that resolves every name in the zone to the given address. */
   public static KnotServer start(RealLab lab, String defaultAddress) {
+    return start(lab, ZONE, defaultAddress);
+  }
+
+  static KnotServer start(RealLab lab, String zone, String defaultAddress) {
     ServiceContainers.Service knot = ServiceContainers.create(lab, "cznic/knot");
-    knot.withCopyToContainer(Transferable.of(settings()), "/config/knot.conf")
+    knot.withCopyToContainer(Transferable.of(settings(zone)), "/config/knot.conf")
         .withCopyToContainer(
             Transferable.of(records(knot.address(), defaultAddress)), "/config/zone")
         .withCommand("/sbin/knotd", "-c", "/config/knot.conf")
         .waitingFor(Wait.forLogMessage(".*server started.*", 1))
         .start();
-    return new KnotServer(knot);
+    return new KnotServer(knot, zone);
   }
 
   public String address() {
     return container.address();
   }
 
-  private static String settings() {
+  private static String settings(String zone) {
     return """
     server:
       rundir: /rundir
@@ -68,7 +72,7 @@ public record KnotServer(ServiceContainers.Service container) {
         zonefile-sync: -1
         acl: changes
     """
-        .formatted(KEY, SECRET, KEY, ZONE);
+        .formatted(KEY, SECRET, KEY, zone);
   }
 
   private static String records(String address, String defaultAddress) {
@@ -106,15 +110,15 @@ public record KnotServer(ServiceContainers.Service container) {
 
   /** Adds a name that has no address record. */
   public void addNameWithoutAddress(String name) {
-    knotcChecked("zone-begin", ZONE);
-    knotcChecked("zone-set", ZONE, name + ".", String.valueOf(TTL_SECONDS), "TXT", "here");
-    knotcChecked("zone-commit", ZONE);
+    knotcChecked("zone-begin", zone);
+    knotcChecked("zone-set", zone, name + ".", String.valueOf(TTL_SECONDS), "TXT", "here");
+    knotcChecked("zone-commit", zone);
   }
 
   /** Returns the TXT records of a name. */
   public Set<String> txtRecords(String name) {
     return TXT_RECORD
-        .matcher(knotc("zone-read", ZONE, name + ".", "TXT").getStdout())
+        .matcher(knotc("zone-read", zone, name + ".", "TXT").getStdout())
         .results()
         .map(match -> match.group(1))
         .collect(Collectors.toSet());
@@ -122,10 +126,17 @@ public record KnotServer(ServiceContainers.Service container) {
 
   /** Points a name to an address. */
   public void setAddress(String name, String address) {
-    knotcChecked("zone-begin", ZONE);
-    knotc("zone-unset", ZONE, name + ".", "A");
-    knotcChecked("zone-set", ZONE, name + ".", String.valueOf(TTL_SECONDS), "A", address);
-    knotcChecked("zone-commit", ZONE);
+    set(name, "A", address);
+  }
+
+  /** Replaces the records of a name and type. An empty value removes them. */
+  void set(String name, String type, String value) {
+    knotcChecked("zone-begin", zone);
+    knotc("zone-unset", zone, name + ".", type);
+    if (!value.isEmpty()) {
+      knotcChecked("zone-set", zone, name + ".", String.valueOf(TTL_SECONDS), type, value);
+    }
+    knotcChecked("zone-commit", zone);
   }
 
   /** Stops the server, so that no name resolves. */
@@ -138,21 +149,21 @@ public record KnotServer(ServiceContainers.Service container) {
     Await.until(
         Duration.ofMinutes(1),
         "the name server to start",
-        () -> knotc("zone-status", ZONE).getExitCode() == 0);
+        () -> knotc("zone-status", zone).getExitCode() == 0);
   }
 
   /** Returns the address records of exactly this name. */
   public List<String> addresses(String name) {
     return Pattern.compile(" A (\\S+)")
-        .matcher(knotc("zone-read", ZONE, name + ".", "A").getStdout())
+        .matcher(knotc("zone-read", zone, name + ".", "A").getStdout())
         .results()
         .map(match -> match.group(1))
         .toList();
   }
 
   public void removeWildcard() {
-    knotcChecked("zone-begin", ZONE);
-    knotcChecked("zone-unset", ZONE, "*", "A");
-    knotcChecked("zone-commit", ZONE);
+    knotcChecked("zone-begin", zone);
+    knotcChecked("zone-unset", zone, "*", "A");
+    knotcChecked("zone-commit", zone);
   }
 }

@@ -12,7 +12,10 @@ class NewcomerInBrowserTest {
   @Test
   void setsUpAppsWithoutYaml(RealLab lab) throws Exception {
     CatalogueCluster.bootstrap(lab).load("traefik", LabIngress.PODINFO, "gitea/gitea");
-    ClusterHealthCheck.await(lab, Duration.ofMinutes(3));
-    new BrowserTests(lab, LabIngress.PODINFO, LabIngress.DOMAIN).run("tests/newcomer.spec.ts");
+    try (DuckDnsStandIn duckDns = new DuckDnsStandIn(lab)) {
+      duckDns.replaceLetsEncrypt(lab.node("pi1"));
+      ClusterHealthCheck.await(lab, Duration.ofMinutes(3));
+      new BrowserTests(lab, LabIngress.PODINFO, LabIngress.DOMAIN).run("tests/newcomer.spec.ts");
+    }
   }
 }

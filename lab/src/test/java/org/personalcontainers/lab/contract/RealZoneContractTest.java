@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.Rfc2136Zone;
 import org.personalcontainers.acme.dns.WritableZone;
-import org.personalcontainers.core.acme.DnsCredential;
+import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.lab.cluster.KnotServer;
 import org.personalcontainers.lab.real.Await;

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.personalcontainers.core.acme.AddressUpdate;
 import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
@@ -35,6 +37,7 @@ public final class ApiWiring {
       UsageMonitor usage,
       Supplier<Optional<HealthMonitor>> health,
       ReconcileTracer tracer,
+      Function<AddressUpdate, AddressUpdate.Result> dns,
       InstantSource clock) {
     return new ManagerApi.Dependencies(
         self,
@@ -47,6 +50,7 @@ public final class ApiWiring {
         usage,
         health,
         tracer,
+        dns,
         clock);
   }
 

@@ -8,7 +8,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.personalcontainers.core.acme.AddressUpdate;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
@@ -31,6 +33,7 @@ import org.personalcontainers.manager.access.UserRequestException;
 import org.personalcontainers.manager.access.UserService;
 import org.personalcontainers.manager.cluster.maintenance.MaintenanceService;
 import org.personalcontainers.manager.cluster.recovery.ClusterRecovery;
+import org.personalcontainers.manager.cluster.spec.DomainService;
 import org.personalcontainers.manager.cluster.spec.VolumeReplicationService;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.reconciler.ReconcileTracer;
@@ -79,6 +82,7 @@ public final class ManagerApi implements RequestHandler {
       UsageMonitor usage,
       Supplier<Optional<HealthMonitor>> health,
       ReconcileTracer tracer,
+      Function<AddressUpdate, AddressUpdate.Result> dns,
       InstantSource clock) {}
 
   public ManagerApi(Dependencies dependencies) {
@@ -146,7 +150,7 @@ public final class ManagerApi implements RequestHandler {
             StorageApi.REPLICATE_VOLUME,
             (request, body) ->
                 replication.replicate(request, request.path(ApiParameters.VOLUME), body.from())));
-    routes.addAll(new SpecEndpoints(context).all());
+    routes.addAll(new SpecEndpoints(context, new DomainService(context, dependencies.dns())).all());
     ClusterRecovery recovery = new ClusterRecovery(context, dependencies.self(), context.agents());
     routes.add(ApiRoute.of(ClusterApi.DIAGNOSE_RECOVERY, recovery::diagnose));
     routes.add(ApiRoute.of(ClusterApi.REBUILD_STORE, recovery::rebuild));

@@ -17,6 +17,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.yaml.IngressEditor;
+import org.personalcontainers.manager.cluster.spec.DomainService;
 import org.personalcontainers.manager.cluster.spec.ShareService;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
@@ -26,7 +27,7 @@ import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.manager.store.history.NodeYamlEditor;
 
 /** Endpoints for the spec, its history, and plan previews. */
-record SpecEndpoints(ApiContext context) {
+record SpecEndpoints(ApiContext context, DomainService domains) {
 
   List<ApiRoute> all() {
     ShareService shares = new ShareService(context);
@@ -34,6 +35,7 @@ record SpecEndpoints(ApiContext context) {
         ApiRoute.of(ControlApi.GET_SPEC, this::spec),
         ApiRoute.of(ControlApi.APPLY_SPEC, this::apply),
         ApiRoute.of(ClusterApi.SET_VIP, this::setVip),
+        ApiRoute.of(ClusterApi.SET_DOMAIN, (request, body) -> domains.set(body, request)),
         ApiRoute.of(StorageApi.LIST_SHARES, _ -> shares.list()),
         ApiRoute.of(
             StorageApi.SET_SHARE,

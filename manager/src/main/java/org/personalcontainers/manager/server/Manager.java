@@ -142,6 +142,7 @@ public final class Manager implements AutoCloseable {
                 usage,
                 lifecycle::health,
                 tracer,
+                new AcmeSubprocess(paths.acmeDirectory())::updateRecords,
                 clock));
     forwardedHandler.setDelegate(api::handleAs);
     RequestHandler leaderForwarder =

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.personalcontainers.core.acme.AddressUpdate;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.api.cluster.NodeList;
@@ -55,6 +58,8 @@ public final class ApiFixture implements Admissions, JoinKeyService {
 
   private static final JoinKeyId KEY = new JoinKeyId("4f7a09c1deadbeef");
 
+  private Function<AddressUpdate, AddressUpdate.Result> dns =
+      _ -> new AddressUpdate.Result(new TreeMap<>(), Optional.of("no provider"));
   private final FakeClusterAccess cluster;
   private final List<NodeName> admitted = new ArrayList<>();
   private final List<KeyFingerprint> confirmed = new ArrayList<>();
@@ -241,6 +246,10 @@ public final class ApiFixture implements Admissions, JoinKeyService {
     return eventLog;
   }
 
+  public void setDnsProvider(Function<AddressUpdate, AddressUpdate.Result> provider) {
+    dns = provider;
+  }
+
   public ManagerApi api() {
     InstantSource clock = () -> now;
     ReconcileTracer tracer = new ReconcileTracer(clock, new ReconcileRecorder(eventLog));
@@ -256,6 +265,7 @@ public final class ApiFixture implements Admissions, JoinKeyService {
             usage,
             () -> Optional.of(health),
             tracer,
+            request -> dns.apply(request),
             clock));
   }
 

@@ -139,6 +139,7 @@ class ApiRolesTest {
       admin POST /v1/approvals/{approval}
       admin PUT /v1/spec
       viewer GET /v1/backup-status
+      admin PUT /v1/spec/domain
       admin PUT /v1/spec/vip
       admin PUT /v1/shares/{share}
       admin DELETE /v1/shares/{share}

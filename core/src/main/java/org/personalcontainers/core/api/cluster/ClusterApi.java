@@ -147,6 +147,17 @@ public final class ClusterApi {
           .body(SetVipRequest.class)
           .returns(ApplySpecResult.class);
 
+  public static final ApiEndpoint<SetDomainRequest, ApplySpecResult> SET_DOMAIN =
+      declare(
+              "PUT",
+              "/v1/spec/domain",
+              "Set up the domain, its DNS records, certificates and the ingress; 409 if a record"
+                  + " would be overwritten")
+          .role(ADMIN)
+          .parameters(DRY_RUN)
+          .body(SetDomainRequest.class)
+          .returns(ApplySpecResult.class);
+
   public static final ApiEndpoint<NoBody, RecoveryResult> RECOVER =
       declare(
               "POST",

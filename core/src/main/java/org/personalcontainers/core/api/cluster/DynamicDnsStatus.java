@@ -11,7 +11,7 @@ import org.personalcontainers.core.status.DnsRecordState;
 /**
  * The result of the last update of the DNS records.
  *
- * @param address the public address; empty if it is unknown, or if dynamic DNS is off
+ * @param address the address of the records; empty if it is unknown, or if dynamic DNS is off
  */
 public record DynamicDnsStatus(
     Optional<IpAddress> address, SortedMap<DomainName, DnsRecordState> names, List<String> errors) {

@@ -8,6 +8,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
@@ -21,13 +22,15 @@ import org.personalcontainers.core.spec.StackName;
  * @param settings the values of its variables, which do not depend on where it is deployed from
  * @param overrides the replicas and images that were changed on the cluster and differ from {@code
  *     text}; deploying a file resets them, so a client that edits {@code text} must include them
+ * @param domain the cluster's domain, below which a client can propose host names
  */
 public record StackSource(
     String file,
     boolean app,
     String text,
     SortedMap<VariableName, VariableValue> settings,
-    SortedMap<ServiceName, ServiceOverride> overrides) {
+    SortedMap<ServiceName, ServiceOverride> overrides,
+    Optional<DomainName> domain) {
   public StackSource {
     settings = SortedCopies.copy(settings);
     overrides = SortedCopies.copy(overrides);

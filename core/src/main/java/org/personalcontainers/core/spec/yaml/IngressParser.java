@@ -256,6 +256,12 @@ record IngressParser(
     private static final SpecKey<Boolean> ENABLED =
         KEYS.key("enabled", ScalarTypes.bool(), DynamicDnsSpec::enabled)
             .orDefault(true, "the records follow the public address");
+    private static final SpecKey<DynamicDnsSpec.Address> ADDRESS =
+        KEYS.key(
+                "address",
+                ScalarTypes.oneOf(DynamicDnsSpec.Address.values()),
+                DynamicDnsSpec::address)
+            .orDefault(DynamicDnsSpec.Address.PUBLIC, "the records point to the router");
     private static final String ADOPT =
         KEYS.optionalCollection(
             "adopt",
@@ -276,7 +282,8 @@ record IngressParser(
               fields.read(ENABLED).orElse(true),
               list(ADOPT, "example.org", text -> inZone(new DomainName(text), dns)),
               fields.read(URL),
-              list(LOOKUP, "https://ip.example.org", DynamicDnsParser::url));
+              list(LOOKUP, "https://ip.example.org", DynamicDnsParser::url),
+              fields.read(ADDRESS).orElse(DynamicDnsSpec.Address.PUBLIC));
       if (spec.enabled() && dns.isEmpty() && !fields.has(URL)) {
         context.add(
             fields.path(ENABLED),

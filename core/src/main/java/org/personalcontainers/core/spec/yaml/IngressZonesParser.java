@@ -66,7 +66,8 @@ record IngressZonesParser(ParseContext context, MappingReader ingress) {
   private enum Provider {
     RFC2136,
     CLOUDFLARE,
-    DIGITALOCEAN
+    DIGITALOCEAN,
+    DUCKDNS
   }
 
   private static Provider providerOf(DnsZone zone) {
@@ -74,6 +75,7 @@ record IngressZonesParser(ParseContext context, MappingReader ingress) {
       case DnsProvider.Rfc2136 _ -> Provider.RFC2136;
       case DnsProvider.Cloudflare _ -> Provider.CLOUDFLARE;
       case DnsProvider.DigitalOcean _ -> Provider.DIGITALOCEAN;
+      case DnsProvider.DuckDns _ -> Provider.DUCKDNS;
     };
   }
 
@@ -136,6 +138,7 @@ record IngressZonesParser(ParseContext context, MappingReader ingress) {
       case RFC2136 -> server(fields);
       case CLOUDFLARE -> apiProvider(provider, new DnsProvider.Cloudflare(), fields);
       case DIGITALOCEAN -> apiProvider(provider, new DnsProvider.DigitalOcean(), fields);
+      case DUCKDNS -> apiProvider(provider, new DnsProvider.DuckDns(), fields);
     };
   }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.control.ApplySpecResult;
@@ -77,16 +76,11 @@ public record ShareService(ApiContext context) {
 
   /** A new password gets a new secret, so that the spec changes and the nodes mount again. */
   private SecretName secretFor(ShareName name, String password) {
-    SecretRepository secrets = new SecretRepository(context.cluster().documents());
-    return Optional.ofNullable(context.state().spec().sharesOrNone().get(name))
-        .flatMap(ShareSpec::password)
-        .filter(current -> secrets.text(current).equals(Optional.of(password)))
-        .or(() ->
-            IntStream.iterate(1, number -> number + 1)
-                .mapToObj(number -> new SecretName("share." + name + "." + number))
-                .filter(secret -> secrets.find(secret).isEmpty())
-                .findFirst())
-        .orElseThrow();
+    Optional<SecretName> current =
+        Optional.ofNullable(context.state().spec().sharesOrNone().get(name))
+            .flatMap(ShareSpec::password);
+    return new SecretRepository(context.cluster().documents())
+        .nameFor(password, current, "share." + name);
   }
 
   public ApplySpecResult remove(ShareName name, RequestContext request)

@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.cluster.DynamicDnsStatus;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StackCatalogue;
@@ -37,18 +40,23 @@ import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.DnsProvider;
+import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SettingName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.status.DnsRecordState;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.store.secret.SecretRepository;
+import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
 import org.personalcontainers.manager.workload.certificates.RequiredCertificates;
 import org.personalcontainers.manager.workload.image.RegistryLoginRecord;
 import org.personalcontainers.manager.workload.stack.StackRepository;
@@ -145,14 +153,34 @@ public record ClusterDoctor(ApiContext context) {
               () -> ingress.checkNode(node, host),
               threads));
     }
-    for (CertificateDomain domain : domains) {
+    List<IpAddress> own = new ArrayList<>(nodes.stream().map(NodeSpec::address).toList());
+    state.spec().ingress().vip().ifPresent(own::add);
+    DynamicDnsStatus records = DynamicDnsController.STATUS.read(context.cluster().documents());
+    SortedSet<CertificateDomain> names = new TreeSet<>(domains);
+    records.names().keySet().forEach(name -> names.add(new CertificateDomain(name.value())));
+    for (CertificateDomain domain : names) {
       probes.add(
           start(
               DiagnosticCheck.ofCluster("domain"),
-              () -> ingress.checkDomain(domain.value(), internal.contains(domain), nodes),
+              () ->
+                  ingress.checkDomain(
+                      domain.value(),
+                      internal.contains(domain),
+                      own,
+                      privateRecord(records, domain)),
               threads));
     }
     return probes;
+  }
+
+  /** Returns the private address that the cluster has published for the name. */
+  private static Optional<IpAddress> privateRecord(
+      DynamicDnsStatus records, CertificateDomain name) {
+    DomainName record = DnsProvider.DuckDns.zoneOf(name.domain()).orElse(name.domain());
+    return records
+        .address()
+        .filter(DynamicDnsController::isPrivate)
+        .filter(_ -> records.names().get(record) == DnsRecordState.CURRENT);
   }
 
   private static CompletableFuture<DiagnosticResult> start(
@@ -279,10 +307,25 @@ public record ClusterDoctor(ApiContext context) {
      * node.
      *
      * @param internal whether the domain is only on the internal entry point
+     * @param own the addresses of the ingress nodes, and the floating address
+     * @param privateRecord the private address that the cluster has published for the domain
      */
-    DiagnosticResult checkDomain(String domain, boolean internal, List<NodeSpec> ingressNodes) {
+    DiagnosticResult checkDomain(
+        String domain, boolean internal, List<IpAddress> own, Optional<IpAddress> privateRecord) {
       DiagnosticCheck check = DiagnosticCheck.ofCluster("domain");
       List<InetAddress> addresses = resolver.apply(domain);
+      // Some name servers replace a blocked address with 0.0.0.0.
+      if (privateRecord.isPresent()
+          && addresses.stream().allMatch(InetAddress::isAnyLocalAddress)) {
+        return check.warning(
+            "%s does not resolve in the LAN, although its record is %s. Many routers drop answers with a private address."
+                .formatted(domain, privateRecord.get()),
+            "In the router or the LAN's name server, add %s to the exceptions of the DNS rebind protection. A new record can also need a few minutes."
+                .formatted(
+                    DnsProvider.DuckDns.zoneOf(new DomainName(domain))
+                        .map(DomainName::value)
+                        .orElse(domain)));
+      }
       if (addresses.isEmpty()) {
         return check.warning(
             domain + " does not resolve.",
@@ -292,7 +335,7 @@ public record ClusterDoctor(ApiContext context) {
                     : "an ingress node, or of the router that forwards to it."));
       }
       List<InetAddress> others = new ArrayList<>(addresses);
-      ingressNodes.forEach(node -> others.remove(InetAddress.ofLiteral(node.address().value())));
+      own.forEach(address -> others.remove(InetAddress.ofLiteral(address.value())));
       String resolves =
           domain
               + " resolves to "

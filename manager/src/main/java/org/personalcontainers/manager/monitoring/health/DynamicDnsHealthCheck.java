@@ -6,7 +6,7 @@ import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.status.DnsRecordState;
 import org.personalcontainers.manager.workload.certificates.DynamicDnsController;
 
-/** Reports DNS records that do not follow the public address. */
+/** Reports DNS records that do not follow the cluster's address. */
 final class DynamicDnsHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {

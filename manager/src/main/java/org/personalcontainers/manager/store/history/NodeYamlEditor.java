@@ -27,7 +27,7 @@ public final class NodeYamlEditor {
 
   /** The sections that commands change, that can name a node, or that depend on the nodes. */
   private static final List<String> SECTIONS =
-      List.of("backup", "ingress", "maintenance", "managers", "shares", "storage");
+      List.of("backup", "ingress", "maintenance", "managers", "shares", "stacks", "storage");
 
   private static final Pattern STORAGE_IN_BRACES = Pattern.compile("storage:\\s*\\{\\s*");
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.personalcontainers.core.compose.ClusterSecret;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.spec.SecretName;
@@ -76,5 +77,22 @@ public record SecretRepository(SortedMap<DocumentName, StoredDocument> documents
           .ifPresent(record -> stored.put(name, record.resolved()));
     }
     return stored;
+  }
+
+  /**
+   * Returns the name under which to store a credential of cluster.yml. A new value gets a new name,
+   * so that the file changes.
+   *
+   * @param current the name that cluster.yml has now
+   */
+  public SecretName nameFor(String value, Optional<SecretName> current, String prefix) {
+    return current
+        .filter(name -> text(name).equals(Optional.of(value)))
+        .or(() ->
+            IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> new SecretName(prefix + "." + number))
+                .filter(name -> find(name).isEmpty())
+                .findFirst())
+        .orElseThrow();
   }
 }

@@ -1,8 +1,8 @@
 package org.personalcontainers.manager.workload.certificates;
 
-import org.personalcontainers.core.acme.DnsCredential;
 import org.personalcontainers.core.acme.SolverConfig;
 import org.personalcontainers.core.cert.CertificateDomain;
+import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsZone;
 import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.IngressSpec;

@@ -20,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.acme.AddressUpdate;
-import org.personalcontainers.core.acme.DnsCredential;
 import org.personalcontainers.core.acme.SolverConfig;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.cluster.DynamicDnsStatus;
@@ -30,6 +29,8 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.AlertUrl;
+import org.personalcontainers.core.spec.ClusterSpec;
+import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsSpec;
 import org.personalcontainers.core.spec.DnsZone;
 import org.personalcontainers.core.spec.DomainName;
@@ -47,8 +48,7 @@ import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /**
- * Runs on the leader. Looks up the public address, and updates the providers when it or the domains
- * change.
+ * Runs on the leader. Updates the DNS providers when the cluster's address or its domains change.
  */
 public final class DynamicDnsController {
   public static final TypedDocument<DynamicDnsStatus> STATUS =
@@ -117,7 +117,7 @@ public final class DynamicDnsController {
             .dynamicDns()
             .filter(spec -> spec.enabled() && !state.spec().isPaused())
             .map(spec ->
-                lookUp(spec.lookup().isEmpty() ? DEFAULT_LOOKUP : spec.lookup())
+                address(state.spec(), spec)
                     .map(address -> update(state.planningInput(input), spec, address))
                     .orElse(
                         new DynamicDnsStatus(
@@ -127,7 +127,8 @@ public final class DynamicDnsController {
                                 "the lookup services do not respond, or do not agree on a public IPv4 address"))))
             .orElse(DynamicDnsStatus.OFF);
     STATUS.write(context.cluster().documents(), next).ifPresent(context::write);
-    if (next.address().isPresent() && !next.address().equals(last.address())) {
+    if (next.address().filter(it -> !isPrivate(it)).isPresent()
+        && !next.address().equals(last.address())) {
       context
           .eventLog()
           .record(
@@ -137,6 +138,27 @@ public final class DynamicDnsController {
     }
   }
 
+  private static Optional<IpAddress> address(ClusterSpec cluster, DynamicDnsSpec spec) {
+    return switch (spec.address()) {
+      case LAN -> cluster.lanAddress();
+      case PUBLIC -> lookUp(spec.lookup().isEmpty() ? DEFAULT_LOOKUP : spec.lookup());
+    };
+  }
+
+  /** Returns whether the address cannot be reached from the internet. */
+  public static boolean isPrivate(IpAddress address) {
+    return PRIVATE.matcher(address.value()).matches();
+  }
+
+  /** Returns the host names that get a record, if one of the zones contains them. */
+  public static SortedSet<DomainName> publicNames(PlanningInput input, StackRepository stacks) {
+    SortedSet<CertificateDomain> served = RequiredCertificates.running(input, stacks);
+    served.removeAll(RequiredCertificates.internalOnly(input, stacks));
+    SortedSet<DomainName> names = new TreeSet<>();
+    served.stream().filter(name -> !name.isWildcard()).forEach(name -> names.add(name.domain()));
+    return names;
+  }
+
   /** Two services must agree, so that a single one cannot redirect the domains. */
   private static Optional<IpAddress> lookUp(List<URI> services) {
     Set<IpAddress> seen = new HashSet<>();
@@ -144,7 +166,7 @@ public final class DynamicDnsController {
       try {
         IpAddress address = new IpAddress(get(service));
         if (address.isIpv4()
-            && !PRIVATE.matcher(address.value()).matches()
+            && !isPrivate(address)
             && (!seen.add(address) || services.size() == 1)) {
           return Optional.of(address);
         }
@@ -159,11 +181,8 @@ public final class DynamicDnsController {
     sent.values()
         .removeIf(
             it -> !it.address.equals(address) || it.expires.isBefore(context.clock().instant()));
-    StackRepository stacks = StackRepository.of(context);
-    SortedSet<CertificateDomain> served = RequiredCertificates.running(input, stacks);
-    served.removeAll(RequiredCertificates.internalOnly(input, stacks));
-    SortedSet<DomainName> names = new TreeSet<>(spec.adopt());
-    served.stream().filter(name -> !name.isWildcard()).forEach(name -> names.add(name.domain()));
+    SortedSet<DomainName> names = publicNames(input, StackRepository.of(context));
+    names.addAll(spec.adopt());
     List<AddressUpdate.Result> results = new ArrayList<>();
     DnsSpec dns = input.spec().ingress().dns().orElse(null);
     if (dns != null) {
@@ -175,7 +194,8 @@ public final class DynamicDnsController {
         Function<String, AddressUpdate> request =
             secret -> {
               var solver = new SolverConfig.Dns(zone, access.provider(), new DnsCredential(secret));
-              return new AddressUpdate(solver, input.spec().cluster(), address, own, spec.adopt());
+              return new AddressUpdate(
+                  solver, input.spec().cluster(), address, own, spec.adopt(), false);
             };
         results.add(send(access.secret(), address, request, zones));
       }

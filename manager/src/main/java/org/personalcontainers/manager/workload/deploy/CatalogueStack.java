@@ -21,6 +21,7 @@ import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
+import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -102,7 +103,13 @@ public record CatalogueStack(
         setting.name(),
         setting.kind(),
         setting.question(),
-        value.filter(_ -> !hidden).map(found -> normalize(setting, found)),
+        value
+            .filter(_ -> !hidden)
+            .map(found -> normalize(setting, found))
+            .or(() ->
+                setting
+                    .proposal(name, context.state().spec().ingress().domain())
+                    .map(DomainName::value)),
         value.isEmpty() && !setting.isPassword(),
         setting.isPrompted(),
         hidden && known.filter(found -> !found.reveal().isEmpty()).isPresent(),

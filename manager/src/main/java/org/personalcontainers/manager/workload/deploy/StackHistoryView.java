@@ -167,7 +167,8 @@ public record StackHistoryView(ApiContext context, StackName name) {
         revision.filter(StackRevision::app).isPresent(),
         revision.map(StackRevision::text).orElse(""),
         settings.byName(),
-        revision.map(StackRevision::overrides).orElseGet(Collections::emptySortedMap));
+        revision.map(StackRevision::overrides).orElseGet(Collections::emptySortedMap),
+        context.state().spec().ingress().domain());
   }
 
   /** Reveals only that a secret value is set. */

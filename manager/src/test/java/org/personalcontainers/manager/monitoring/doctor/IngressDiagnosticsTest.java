@@ -66,6 +66,22 @@ class IngressDiagnosticsTest {
   void acceptsRecordOfIngressNodeOrOfForwardingRouter(
       String address, boolean internal, DiagnosticResult.Outcome outcome) {
     assertEquals(
-        outcome, resolvingTo(address).checkDomain("example.org", internal, List.of(PI2)).outcome());
+        outcome,
+        resolvingTo(address)
+            .checkDomain("example.org", internal, List.of(PI2.address()), Optional.empty())
+            .outcome());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "0.0.0.0"})
+  void namesWhatToAllowIfResolverDropsPrivateAddress(String answer) {
+    DiagnosticResult result =
+        resolvingTo(answer)
+            .checkDomain("app.home.duckdns.org", false, List.of(), Optional.of(PI2.address()));
+
+    assertEquals(
+        "In the router or the LAN's name server, add home.duckdns.org to the exceptions of the DNS"
+            + " rebind protection. A new record can also need a few minutes.",
+        result.remedy().orElseThrow());
   }
 }

@@ -1,4 +1,4 @@
-package org.personalcontainers.core.acme;
+package org.personalcontainers.core.spec;
 
 import java.util.Base64;
 
