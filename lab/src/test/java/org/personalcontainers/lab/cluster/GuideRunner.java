@@ -25,6 +25,20 @@ import org.personalcontainers.lab.real.RealNode;
  * @param answers the input for each command that prompts
  */
 record GuideRunner(List<String> pages, RealNode node, Map<String, String> answers) {
+  /** In an answer, this delays the rest, which a hidden prompt would otherwise read too. */
+  static final String AFTER_HIDDEN_INPUT = "\f";
+
+  private static final String IN_TERMINAL =
+      """
+      cd /root
+      log=$(mktemp)
+      {
+        printf %s "$2"
+        while [ -n "$3" ] && [ "$(grep -A1 'input is hidden' $log | wc -l)" -lt 2 ]; do sleep 0.2; done
+        printf %s "$3"
+      } | VISUAL=/root/editor EDITOR=/root/editor script -qfec "$1" $log
+      """;
+
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
   private static final Pattern YAML_BLOCK = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
@@ -111,16 +125,16 @@ record GuideRunner(List<String> pages, RealNode node, Map<String, String> answer
 
   /** Runs a command whose addresses or ids differ from the documented one. */
   CommandResult run(String documented, String command) {
-    String input = answers.getOrDefault(documented, "").replace("\n", "\\n");
+    String[] input = answers.getOrDefault(documented, "").split(AFTER_HIDDEN_INPUT, 2);
     return node.runWithin(
         TIMEOUT,
         "sh",
         "-c",
-        "cd /root; printf '"
-            + input
-            + "' | VISUAL=/root/editor EDITOR=/root/editor script -qec '"
-            + command
-            + "' /dev/null");
+        IN_TERMINAL,
+        "sh",
+        command,
+        input[0],
+        input.length > 1 ? input[1] : "");
   }
 
   /** Waits until the URL is served with a certificate from Pebble. */

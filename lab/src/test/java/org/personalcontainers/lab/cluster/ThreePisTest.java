@@ -1,60 +1,124 @@
 package org.personalcontainers.lab.cluster;
 
-import java.io.IOException;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.real.Await;
+import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
 /**
- * Runs every command of the three-Pi guide, then cuts one node's power as the guide suggests. Uses
- * Pebble as the ACME server. Slow, because it compiles podinfo.
+ * Runs every command of the three-Pi guide, and cuts the power of the node that has the database.
+ * Pebble and a stand-in replace Let's Encrypt and DuckDNS.
  */
 @RealNodes(3)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ThreePisTest {
-  private static final Duration FAILOVER = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final String BOOTSTRAP = "pcctl cluster bootstrap";
+  private static final String URL = "https://miniflux." + DuckDnsStandIn.DOMAIN;
 
-  private static final Map<String, String> ANSWERS =
-      Map.of(
-          "pcctl cluster bootstrap", "y\n",
-          "pcctl cluster edit", "y\n",
-          "pcctl stack deploy core", "\n",
-          "pcctl stack deploy httpd", "pages.example.org\n3\n");
-
-  private RealLab cluster;
-  private GuideRunner guide;
-
-  @BeforeAll
-  void prepare(RealLab lab) {
-    cluster = lab;
-    lab.nodes().forEach(GuideRunner::loadImages);
-    LabBootstrapper bootstrapper = new LabBootstrapper(lab);
-    bootstrapper.writeJoinFiles();
-    bootstrapper.awaitJoinRequests();
-    RealNode first = lab.node("pi1");
-    guide = new GuideRunner(List.of("three-pis.md"), first, ANSWERS);
-    guide.setIngressEdit(PebbleServer.start(lab, first, lab.node("pi2")).ingressSettings());
-  }
+  /** The first node stands in for the NAS. */
+  private static final String CREATE_BACKUP_KEY =
+      "cd /root && ssh-keygen -qt ed25519 -N '' -f backup-key && mkdir -p .ssh"
+          + " && cat backup-key.pub >> .ssh/authorized_keys";
 
   @Test
-  void guideCommandsSucceedAndSitesSurviveNodeFailure() throws IOException {
-    guide.runAll(cluster.nodes());
-    RealNode unplugged = cluster.node("pi3");
-    cluster.kill(List.of(unplugged.name()));
-    for (String survivor : List.of("pi1", "pi2")) {
-      Await.until(FAILOVER, survivor + " to serve both sites", () -> servesBoth(survivor));
+  void guideLeadsToAppThatSurvivesPowerCut(RealLab lab) throws Exception {
+    RealNode first = lab.node("pi1");
+    String vip = first.address().replaceFirst("[0-9]+$", "9");
+    prepare(lab);
+    GuideRunner guide =
+        new GuideRunner(
+            List.of("three-pis.md"),
+            first,
+            Map.of(
+                BOOTSTRAP,
+                "y\n",
+                "pcctl cluster domain " + DuckDnsStandIn.DOMAIN,
+                DuckDnsStandIn.TOKEN
+                    + "\n"
+                    + GuideRunner.AFTER_HIDDEN_INPUT
+                    + "me@lab.test\n"
+                    + vip
+                    + "\ny\n",
+                "pcctl stack deploy miniflux",
+                "\ny\n"));
+    try (DuckDnsStandIn duckDns = new DuckDnsStandIn(lab)) {
+      for (String command : guide.commands()) {
+        if (command.startsWith("curl ")) {
+          Await.until(TIMEOUT, command, () -> curl(first, command.substring(5)).ok());
+          continue;
+        }
+        CommandResult result = guide.run(command, command.replace("backup@nas.lan", "root@pi1"));
+        System.out.println("$ " + command + "\n" + result.out());
+        assertTrue(result.ok(), command);
+        if (command.equals(BOOTSTRAP)) {
+          duckDns.replaceLetsEncrypt(first);
+        }
+      }
+      assertEquals(List.of(vip), duckDns.dns().addresses(DuckDnsStandIn.DOMAIN));
+      pullPlugOfDatabase(lab);
     }
   }
 
-  private boolean servesBoth(String node) {
-    return guide.isServed(cluster.node(node), "https://app.example.org/version", "")
-        && guide.isServed(cluster.node(node), "https://pages.example.org/", "Still here");
+  /** Loads the lab's images under the tags that a reader would pull. */
+  private static void prepare(RealLab lab) {
+    new CatalogueCluster(lab).load("traefik", "miniflux/miniflux", "postgres:17");
+    String file = new String(StackCatalogue.find("miniflux").orElseThrow(), StandardCharsets.UTF_8);
+    String version = "(?s).*%s_VERSION: \\{default: \"?([\\d.]+).*";
+    for (RealNode node : lab.nodes()) {
+      node.output(
+          "docker",
+          "tag",
+          "miniflux/miniflux:2.2.6",
+          "miniflux/miniflux:" + file.replaceFirst(version.formatted("MINIFLUX"), "$1"));
+      node.output(
+          "docker",
+          "tag",
+          "postgres:17",
+          "postgres:" + file.replaceFirst(version.formatted("POSTGRES"), "$1"));
+    }
+    lab.node("pi1").shell(CREATE_BACKUP_KEY);
+    LabBootstrapper bootstrapper = new LabBootstrapper(lab);
+    bootstrapper.writeJoinFiles();
+    bootstrapper.awaitJoinRequests();
+  }
+
+  private static void pullPlugOfDatabase(RealLab lab) {
+    RealNode first = lab.node("pi1");
+    String login =
+        "-uadmin:"
+            + first.shell("pcctl stack password miniflux | awk '/^ADMIN_PASSWORD/ {print $2}'");
+    String categories = URL + "/v1/categories";
+    assertTrue(curl(first, login, "--json", "{\"title\": \"Kept\"}", categories).ok());
+    RealNode holder =
+        new BlockStoreProbe(lab).mountedOn(new BlockVolumeName("miniflux_db")).getFirst();
+
+    lab.kill(List.of(holder.name()));
+
+    RealNode client = LabStack.runningNodes(lab).getFirst();
+    Await.until(
+        TIMEOUT,
+        "Miniflux to return",
+        () -> curl(client, login, categories).out().contains("Kept"));
+  }
+
+  /** Resolves the name and verifies the certificate, like a phone in the LAN. */
+  private static CommandResult curl(RealNode client, String... arguments) {
+    return client.run(
+        Stream.concat(
+                Stream.of("curl", "-sfm10", "--cacert", "/root/root.pem"), Stream.of(arguments))
+            .toArray(String[]::new));
   }
 }
