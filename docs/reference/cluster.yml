@@ -218,7 +218,8 @@ ingress:
     -----END CERTIFICATE-----
 
   # The ACME challenge type. http requires port 80 to be reachable from the internet. dns requires
-  # a zone below, but no open port. Wildcard certificates always use dns.
+  # a zone below, but no open port. Wildcard certificates always use dns, and so do the names in
+  # these zones if dynamic_dns has address: lan.
   # Type: http or dns. Default: http.
   challenge: http
 

@@ -100,9 +100,12 @@ public final class AuthoritativeServers {
     return responses > 0 || serves(resolver, recordName, challenge.text());
   }
 
-  /** Returns the records of a name according to the first server that responds, or the resolver. */
+  /**
+   * Returns the records of a name. It tries two servers and then the resolver, because some routers
+   * drop all queries to other name servers.
+   */
   List<String> read(String name, int type) throws IOException {
-    for (InetAddress address : addresses()) {
+    for (InetAddress address : addresses().stream().limit(2).toList()) {
       try {
         return values(server(address), name, type);
       } catch (IOException unreachable) {

@@ -83,6 +83,7 @@ public record DomainService(
                       + name
                       + ", and will overwrite it")));
       spec = withAdopted(spec, zone.get(), foreign);
+      redirection(state.spec(), spec).ifPresent(notes::add);
       exposure(spec).ifPresent(notes::add);
       if (!caller.isDryRun()) {
         store(zone.get(), caller);
@@ -192,9 +193,6 @@ public record DomainService(
     ingress.dns().ifPresent(it -> wildcards.addAll(it.wildcards()));
     zones.put(zone.access().zone(), new DnsZone(zone.access().provider(), zone.secret()));
     DnsSpec dns = new DnsSpec(zones, wildcards);
-    // A name that the wildcard does not cover cannot answer an HTTP challenge in the LAN.
-    boolean usesOnlyDns =
-        address == Address.LAN && publicNames().stream().allMatch(it -> dns.zoneOf(it).isPresent());
     DynamicDnsSpec records =
         new DynamicDnsSpec(
             true,
@@ -203,12 +201,7 @@ public record DomainService(
             old.map(DynamicDnsSpec::lookup).orElse(List.of()),
             address);
     return spec.toBuilder()
-        .ingress(
-            ingress.toBuilder()
-                .dns(Optional.of(dns))
-                .challenge(usesOnlyDns ? IngressSpec.Challenge.DNS : ingress.challenge())
-                .dynamicDns(Optional.of(records))
-                .build())
+        .ingress(ingress.toBuilder().dns(Optional.of(dns)).dynamicDns(Optional.of(records)).build())
         .build();
   }
 
@@ -256,6 +249,26 @@ public record DomainService(
     return spec.toBuilder()
         .ingress(spec.ingress().toBuilder().dynamicDns(Optional.of(records)).build())
         .build();
+  }
+
+  /** The kind of address applies to the records of all zones. */
+  private Optional<PlanResponse.Wait> redirection(ClusterSpec before, ClusterSpec after) {
+    Address next = after.ingress().dynamicDns().orElseThrow().address();
+    return before
+        .ingress()
+        .dynamicDns()
+        .filter(old -> old.enabled() && old.address() != next)
+        .map(_ -> DynamicDnsController.STATUS.read(context.cluster().documents()).names().keySet())
+        .map(names ->
+            note(
+                "all DNS records of the cluster %s: %s"
+                    .formatted(
+                        next == Address.LAN
+                            ? "get its LAN address, and no longer work from the internet"
+                            : "get its public address",
+                        names.isEmpty()
+                            ? "also that of an update URL"
+                            : NameListFormatter.format(List.copyOf(names)))));
   }
 
   /** Returns a note on the admin tools, if the internet can reach them. */

@@ -5,6 +5,7 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsZone;
 import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.spec.DynamicDnsSpec;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
 
@@ -23,7 +24,7 @@ record ChallengeSelector(IngressSpec ingress, StoredDnsCredentials credentials) 
   Selection select(CertificateDomain name, boolean isInternal) {
     boolean usesHttp =
         isInternal ? ingress.usesHttpForInternalNames() : ingress.challenge() == Challenge.HTTP;
-    if (usesHttp && !name.isWildcard()) {
+    if (usesHttp && !name.isWildcard() && (isInternal || !hasLanRecord(name))) {
       return new Selection.Http01();
     }
     return ingress
@@ -33,6 +34,15 @@ record ChallengeSelector(IngressSpec ingress, StoredDnsCredentials credentials) 
             new Selection.Blocked(
                 "the DNS challenge for %s needs a DNS zone; add the zone that contains %s to ingress.zones in cluster.yml"
                     .formatted(name, name.domain())));
+  }
+
+  /** The ACME server cannot reach a name whose record has the cluster's LAN address. */
+  private boolean hasLanRecord(CertificateDomain name) {
+    return ingress
+            .dynamicDns()
+            .filter(it -> it.enabled() && it.address() == DynamicDnsSpec.Address.LAN)
+            .isPresent()
+        && ingress.dns().flatMap(dns -> dns.zoneOf(name.domain())).isPresent();
   }
 
   private Selection inZone(DomainName zone, DnsZone config) {
