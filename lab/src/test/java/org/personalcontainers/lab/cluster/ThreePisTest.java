@@ -28,10 +28,12 @@ class ThreePisTest {
   private static final String BOOTSTRAP = "pcctl cluster bootstrap";
   private static final String URL = "https://miniflux." + DuckDnsStandIn.DOMAIN;
 
-  /** The first node stands in for the NAS. */
-  private static final String CREATE_BACKUP_KEY =
-      "cd /root && ssh-keygen -qt ed25519 -N '' -f backup-key && mkdir -p .ssh"
-          + " && cat backup-key.pub >> .ssh/authorized_keys";
+  /** The first node is also the NAS. A key of root replaces the password that a reader enters. */
+  private static final String ALLOW_LOGIN =
+      """
+      mkdir -p /root/.ssh && cd /root/.ssh && ssh-keygen -qt ed25519 -N '' -f id_ed25519
+      cat id_ed25519.pub >> authorized_keys && ssh-keyscan pi1 >> known_hosts
+      """;
 
   @Test
   void guideLeadsToAppThatSurvivesPowerCut(RealLab lab) throws Exception {
@@ -89,7 +91,7 @@ class ThreePisTest {
           "postgres:17",
           "postgres:" + file.replaceFirst(version.formatted("POSTGRES"), "$1"));
     }
-    lab.node("pi1").shell(CREATE_BACKUP_KEY);
+    lab.node("pi1").shell(ALLOW_LOGIN);
     LabBootstrapper bootstrapper = new LabBootstrapper(lab);
     bootstrapper.writeJoinFiles();
     bootstrapper.awaitJoinRequests();
