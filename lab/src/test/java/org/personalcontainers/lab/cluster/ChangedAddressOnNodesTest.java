@@ -45,5 +45,30 @@ class ChangedAddressOnNodesTest {
 
     ClusterHealthCheck.await(lab, TIMEOUT);
     assertEquals("2", pi3.shell("journalctl --list-boots --quiet | wc -l"));
+
+    keepNewAddress(pi1, pi3, next);
+  }
+
+  /** Follows the other remedy, and then that of the status. */
+  private static void keepNewAddress(RealNode pi1, RealNode pi3, String next) {
+    pi3.shell("ip address flush dev eth0; ip address add " + next + "/24 dev eth0");
+    pi1.outputWithin(
+        TIMEOUT,
+        "sh",
+        "-c",
+        "pcctl cluster show --output yaml | sed s/%s/%s/ | pcctl cluster apply --yes --no-wait --file -"
+            .formatted(pi3.address(), next));
+    Await.until(
+        TIMEOUT,
+        "the status to ask for a rejoin",
+        () -> pi1.run("pcctl", "cluster", "status").out().contains("docker swarm leave --force"));
+    pi3.shell("docker swarm leave --force");
+    try {
+      Await.until(
+          TIMEOUT, "the cluster to be healthy", () -> pi1.run("pcctl", "cluster", "status").ok());
+    } finally {
+      System.out.println(pi1.run("pcctl", "cluster", "status").out());
+    }
+    pi3.shell("echo written > /opt/docker/file");
   }
 }

@@ -3,6 +3,7 @@ package org.personalcontainers.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import org.personalcontainers.core.api.storage.BackupMessages;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.lab.real.Await;
+import org.personalcontainers.lab.real.Parallel;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
@@ -42,6 +45,7 @@ class DisasterRestoreTest {
     BackupMessages.Credentials sheet =
         cluster.read(BackupMessages.Credentials.class, "backup passwd --yes");
     String password = sheet.password().orElseThrow();
+    backUpAfterSubnetHasChanged(lab, cluster);
 
     List<NodeName> old = lab.nodes().stream().map(RealNode::name).toList();
     String[] names =
@@ -66,6 +70,7 @@ class DisasterRestoreTest {
     before.forEach((app, rows) -> assertTrue(app.awaitRows(node, "first") >= rows, app.toString()));
     assertEquals("kept", CounterApp.POSTGRES.exec(node, "application", "cat /local/file"));
     assertEquals("cat", node.shell("cat /opt/docker/photos/1.jpg"));
+    assertEquals("dog", node.shell("cat /opt/docker/photos/2.jpg"));
     assertTrue(cluster.pcctl("user ls").contains("anna"));
     assertTrue(cluster.findings().contains(FindingCode.CLUSTER_PAUSED));
     assertTrue(cluster.refusal("backup run").contains("paused"));
@@ -73,9 +78,47 @@ class DisasterRestoreTest {
     cluster.pcctl("stack start lan");
     cluster.pcctl("backup run sqlite");
     assertEquals(
-        2,
+        3,
         cluster.read(BackupList.class, "backup history sqlite").backups().stream()
             .filter(it -> it.reason() == BackupAction.Reason.MANUAL)
             .count());
+  }
+
+  /**
+   * Follows the troubleshooting guide's steps for nodes that have all started in another subnet.
+   */
+  private static void backUpAfterSubnetHasChanged(RealLab lab, BackupCluster cluster) {
+    cluster.first().shell("echo dog > /opt/docker/photos/2.jpg; sync /opt/docker/photos/2.jpg");
+    for (RealNode node : lab.nodes()) {
+      node.shell(
+          "ip address flush dev eth0; ip address add %s/24 dev eth0"
+              .formatted(node.address().replaceFirst(".*\\.", "192.0.2.")));
+    }
+    Parallel.forEach(
+        lab.nodes(),
+        node ->
+            node.runWithin(
+                Duration.ofMinutes(3),
+                "systemctl",
+                "restart",
+                "docker",
+                "glusterd",
+                "personal-containers-agent",
+                "personal-containers-manager"));
+    for (RealNode node : lab.nodes()) {
+      Await.until(
+          Duration.ofMinutes(2),
+          "doctor to name the old address",
+          () ->
+              node.run("pcctl", "cluster", "doctor", "--local")
+                  .out()
+                  .contains("changed from " + node.address()));
+    }
+    lab.nodes().forEach(node -> node.shell("ip address add " + node.address() + "/24 dev eth0"));
+    Await.until(
+        Duration.ofMinutes(6),
+        "the cluster to be healthy",
+        () -> cluster.first().run("pcctl", "cluster", "status").ok());
+    cluster.pcctl("backup run");
   }
 }
