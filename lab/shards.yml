@@ -78,6 +78,7 @@ catalogue:
 devices-and-lan:
   - DevicesOnNodesTest
   - LanAddressOnNodesTest
+  - SidecarOnNodesTest
 
 catalogue-apps:
   - CatalogueAppsTest

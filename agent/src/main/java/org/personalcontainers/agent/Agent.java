@@ -56,6 +56,7 @@ import org.personalcontainers.agent.network.StalledSwarmConnections;
 import org.personalcontainers.agent.prometheus.DockerMetricsEndpoint;
 import org.personalcontainers.agent.prometheus.PrometheusFiles;
 import org.personalcontainers.agent.prometheus.ScrapeTargetEndpoint;
+import org.personalcontainers.agent.runtime.NetworkNamespaces;
 import org.personalcontainers.agent.runtime.RepluggedDeviceRestarter;
 import org.personalcontainers.agent.server.AgentAuthorizer;
 import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
@@ -123,6 +124,7 @@ public final class Agent implements AutoCloseable {
   private static final Duration FACT_CACHE_TTL = Duration.ofSeconds(2);
 
   private static final Duration ADDRESS_POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration NAMESPACE_CHECK_INTERVAL = Duration.ofSeconds(2);
   private static final Duration DEVICE_CHECK_INTERVAL = Duration.ofSeconds(3);
   private static final Duration MOUNT_CHECK_INTERVAL = Duration.ofSeconds(10);
   private static final Executor EXECUTOR = Thread::startVirtualThread;
@@ -315,6 +317,11 @@ public final class Agent implements AutoCloseable {
         new RepluggedDeviceRestarter(
                 new NodeFileSystem(paths.root()), new ContainerStopper(paths.dockerSocket()), log)
             ::run);
+    PeriodicTask.every(
+        NAMESPACE_CHECK_INTERVAL,
+        "share network namespaces",
+        log,
+        new NetworkNamespaces(new NodeFileSystem(paths.root()), paths.dockerSocket(), log)::run);
     agent.registrationCheck.start(
         UnregisteredTaskRestarter.GRACE_PERIOD,
         new UnregisteredTaskRestarter(paths.dockerSocket(), System::nanoTime, log)::run);

@@ -36,7 +36,7 @@ public record HostAccessInspector(NodeFileSystem files, RuntimeWrapper runtime) 
   public HostAccessStatus observe() throws IOException {
     SortedSet<DevicePath> devices = new TreeSet<>();
     addDevices("/dev", devices);
-    return new HostAccessStatus(devices, lans(), runtime.grants());
+    return new HostAccessStatus(devices, lans(), runtime.grants(), NetworkNamespaces.ready(files));
   }
 
   private void addDevices(String directory, SortedSet<DevicePath> devices) throws IOException {

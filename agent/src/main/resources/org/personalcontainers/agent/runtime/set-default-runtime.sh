@@ -42,7 +42,7 @@ current=$(active)
 for runtime in "$current" "$configured"; do
     case $runtime in
         runc | "$name") ;;
-        *) reject "devices and LAN addresses need runc, but Docker's default runtime is $runtime" ;;
+        *) reject "devices, LAN addresses and shared networks need runc, but Docker's default runtime is $runtime" ;;
     esac
 done
 [ "$current $configured" != "$name $name" ] || exit 0

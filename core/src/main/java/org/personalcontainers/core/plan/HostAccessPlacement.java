@@ -100,11 +100,11 @@ public record HostAccessPlacement(PlanningInput input) {
             .formatted(nodes.getFirst(), access.requirement());
   }
 
-  /** Returns whether swarm has a node for the service. */
-  public boolean isLabeled(HostAccess access) {
+  /** Returns whether swarm has a ready node with the label. */
+  public boolean isLabeled(LabelName label) {
     return input.swarm().stream()
         .flatMap(view -> view.cluster().nodes().values().stream())
-        .anyMatch(member -> member.isReady() && member.labels().containsKey(access.label()));
+        .anyMatch(member -> member.isReady() && member.labels().containsKey(label));
   }
 
   private boolean isKnown(NodeName node) {
@@ -156,5 +156,9 @@ public record HostAccessPlacement(PlanningInput input) {
             .toList();
     labels.keySet().removeIf(label -> label.value().startsWith(HostAccess.LABEL_PREFIX));
     provided.forEach(label -> labels.put(label, HostAccess.LABEL_VALUE));
+    desired().stream()
+        .flatMap(access -> access.joined().stream())
+        .filter(network -> status(node).orElseThrow().namespaces().contains(network.name()))
+        .forEach(network -> labels.put(network.label(), HostAccess.LABEL_VALUE));
   }
 }

@@ -8,6 +8,7 @@ import org.personalcontainers.core.spec.DevicePath;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.spec.Subnet;
 
 /**
@@ -15,12 +16,22 @@ import org.personalcontainers.core.spec.Subnet;
  *
  * @param devices its character devices, and the links to them
  * @param grants sorted by ID; none while the runtime wrapper is not Docker's default runtime
+ * @param namespaces the names of the shared network namespaces whose owner is healthy here
  */
-public record HostAccessStatus(SortedSet<DevicePath> devices, List<Lan> lans, List<Grant> grants) {
+public record HostAccessStatus(
+    SortedSet<DevicePath> devices,
+    List<Lan> lans,
+    List<Grant> grants,
+    @StoredDefault("[]") List<String> namespaces) {
   public HostAccessStatus {
     devices = SortedCopies.copy(devices);
     lans = List.copyOf(lans);
     grants = List.copyOf(grants);
+    namespaces = List.copyOf(namespaces);
+  }
+
+  public HostAccessStatus(SortedSet<DevicePath> devices, List<Lan> lans, List<Grant> grants) {
+    this(devices, lans, grants, List.of());
   }
 
   /** An IPv4 network in which the node has an address. */
@@ -56,6 +67,6 @@ public record HostAccessStatus(SortedSet<DevicePath> devices, List<Lan> lans, Li
   }
 
   public HostAccessStatus withGrants(List<Grant> recorded) {
-    return new HostAccessStatus(devices, lans, recorded);
+    return new HostAccessStatus(devices, lans, recorded, namespaces);
   }
 }

@@ -58,7 +58,8 @@ public record ServiceStatus(
   /**
    * What a node needs to run a task.
    *
-   * @param constraints without those that make the service follow its block volumes
+   * @param constraints without those that make the service follow its block volumes or the owner of
+   *     its network
    * @param reservedMemory in MiB
    * @param prePull whether nodes pull the image before they get a task
    */

@@ -90,7 +90,9 @@ record PackageDependencies(String root) {
           Map.entry("agent.mount", Set.of("agent.docker", "agent.network", "agent.system")),
           Map.entry("agent.network", Set.of("agent.system")),
           Map.entry("agent.prometheus", Set.of("agent.docker.client")),
-          Map.entry("agent.runtime", Set.of("agent.docker", "agent.network", "agent.system")),
+          Map.entry(
+              "agent.runtime",
+              Set.of("agent.docker", "agent.docker.client", "agent.network", "agent.system")),
           Map.entry(
               "agent.server",
               Set.of(

@@ -17,6 +17,7 @@ import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.JobSchedule;
+import org.personalcontainers.core.compose.NetworkNamespace;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.TraefikLabels;
@@ -120,6 +121,7 @@ public record SwarmStackService(
                 .valueStream()
                 .map(JsonNode::asText)
                 .filter(constraint -> !constraint.contains(BlockVolumeName.LABEL_PREFIX))
+                .filter(constraint -> !constraint.contains(NetworkNamespace.LABEL_PREFIX))
                 .toList(),
             spec.at("/TaskTemplate/Resources/Reservations/MemoryBytes").asLong() >> 20,
             !labels.has(StackExtensions.NO_PRE_PULL_LABEL)));

@@ -186,6 +186,10 @@ public record ComposePrivileges(ClusterSpec spec, StackName stack, Optional<Host
               .lanAddress()
               .ifPresent(address ->
                   found.add("x-lan-address: " + address + " connects it directly to the LAN"));
+          access
+              .joined()
+              .ifPresent(network ->
+                  found.add("network_mode: it joins the network of service " + network.owner()));
         });
     ComposeLabels.of(service.child("sysctls")).keySet().stream()
         .filter(name -> !SAFE_SYSCTL.matcher(name).matches())

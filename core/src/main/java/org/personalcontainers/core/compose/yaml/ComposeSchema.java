@@ -67,6 +67,11 @@ final class ComposeSchema {
         .and(new ListOf(anyOf(TEXT, port())), "ports")
         .and(anyOf(TEXTS, new AnyKeys(attachment())), "networks")
         .and(UnsupportedKeys.NETWORK_MODES, "network_mode")
+        .and(
+            MappingSchemaBuilder.of(
+                    TEXT, SharedNetworks.OWNER, SharedNetworks.STACK, SharedNetworks.DEVICES)
+                .build(),
+            SharedNetworks.KEY)
         .and(new ListOf(anyOf(TEXT, mount())), "volumes")
         .and(grants, "configs", "secrets")
         .and(deploy(), "deploy")

@@ -101,9 +101,10 @@ public final class ComposeYaml {
     if (!ComposeLimits.check(document, diagnostics)) {
       return new ComposeParseResult.Invalid(problems.problems());
     }
+    Mapping shared = SharedNetworks.normalize(OnlyIfFilter.apply(document), diagnostics);
     Mapping routed =
         new HostNameKeyTranslator(normalizer, diagnostics, tree)
-            .translate(ImportedImages.apply(OnlyIfFilter.apply(document), all), all);
+            .translate(ImportedImages.apply(shared, all), all);
     Mapping chosen =
         MountTranslator.apply(
             NetworkAttachments.addRequested(
@@ -145,7 +146,9 @@ public final class ComposeYaml {
   /** Replaces the keys that only docker compose understands with their swarm equivalents. */
   private static Mapping translate(Mapping document, ComposeDiagnostics diagnostics) {
     Mapping networked = new NetworkKeyTranslator(diagnostics, document).translate();
-    Mapping moved = new ServiceKeyTranslator(diagnostics).translate(networked);
+    Mapping moved =
+        SharedNetworks.moveRoutes(
+            new ServiceKeyTranslator(diagnostics).translate(networked), diagnostics);
     return new TmpfsConverter(diagnostics).convert(HostAccessKeys.normalize(moved, diagnostics));
   }
 
@@ -293,13 +296,21 @@ public final class ComposeYaml {
    * Top-level definitions are retained.
    */
   public static String withoutServices(ComposeFile rendered, Set<ServiceName> services) {
+    ComposeNode root = ComposeNode.root(rendered);
+    Mapping document =
+        YamlTreeEdits.mapServices(
+            rendered.document(),
+            (node, service) ->
+                SharedNetworks.forDocker(
+                    root,
+                    node,
+                    HostAccessKeys.forDocker(
+                        node, YamlTreeEdits.without(service, ServiceDependencies.KEY))));
     return ComposePrinter.print(
         YamlTreeEdits.update(
-            YamlTreeEdits.mapServices(
-                rendered.document(),
-                (node, service) ->
-                    HostAccessKeys.forDocker(
-                        node, YamlTreeEdits.without(service, ServiceDependencies.KEY))),
+            root.children("services").stream().anyMatch(SharedNetworks::joins)
+                ? YamlTreeEdits.update(document, "networks", NetworkKeyTranslator::withHostNetwork)
+                : document,
             "services",
             all -> {
               Mapping rest = all;
@@ -342,7 +353,8 @@ public final class ComposeYaml {
       Map<LocalFilePath, byte[]> files,
       Set<SecretName> clusterSecrets) {
     return new ComposeRenderer(stack, files, clusterSecrets, file.values())
-        .render(DatabaseDefaults.apply(file));
+        .render(
+            DatabaseDefaults.apply(file.with(SharedNetworks.render(file, stack), file.services())));
   }
 
   /** Drops NET_RAW in the file itself, because older agents do not drop it by default. */

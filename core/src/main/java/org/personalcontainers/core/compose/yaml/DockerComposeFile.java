@@ -28,6 +28,9 @@ import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
  * The hashes of the services do not depend on this form. See ADR 93.
  */
 public final class DockerComposeFile {
+  static final Set<Capability> GRANT_RAW_SOCKETS =
+      Set.of(Capability.ALL, Capability.NET_ADMIN, Capability.NET_RAW);
+
   private static final SourcePosition AT = SourcePosition.START;
 
   private DockerComposeFile() {}
@@ -94,9 +97,7 @@ public final class DockerComposeFile {
    */
   private static boolean needsRawSockets(
       ComposeFile file, ComposeService service, Set<Capability> added) {
-    return !Collections.disjoint(
-            added, Set.of(Capability.ALL, Capability.NET_ADMIN, Capability.NET_RAW))
-        || isOnHostNetwork(file, service);
+    return !Collections.disjoint(added, GRANT_RAW_SOCKETS) || isOnHostNetwork(file, service);
   }
 
   private static Set<Capability> capabilities(ComposeNode service, String key) {

@@ -166,7 +166,9 @@ final class DomainRoutes {
               .formatted(host, String.join(", ", names)));
     }
     if (port.isPresent()) {
-      return new Target(service.orElseThrow(), HostNameKeyTranslator.port(port.get()));
+      return new Target(
+          SharedNetworks.ownerOf(root, service.orElseThrow()),
+          HostNameKeyTranslator.port(port.get()));
     }
     List<Target> choices =
         service.map(List::of).orElse(names).stream().flatMap(this::httpPorts).distinct().toList();
@@ -187,10 +189,12 @@ final class DomainRoutes {
 
   private Stream<Target> httpPorts(String name) {
     ComposeNode service = root.descendant("services", name).orElseThrow();
-    return Stream.concat(service.itemsAt(PORTS).stream(), service.itemsAt("expose").stream())
+    String owner = SharedNetworks.ownerOf(root, name);
+    return Stream.concat(
+            root.itemsAt("services", owner, PORTS).stream(), service.itemsAt("expose").stream())
         .flatMap(port -> tcpPort(port).stream())
         .map(port -> port.group(2))
         .filter(port -> !NOT_HTTP.contains(port))
-        .map(port -> new Target(name, port));
+        .map(port -> new Target(owner, port));
   }
 }

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.HostAccess;
+import org.personalcontainers.core.compose.NetworkNamespace;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.DevicePath;
@@ -72,16 +73,25 @@ public final class HostAccessKeys {
           "a service on the host network cannot have its own LAN address",
           "remove network_mode: host; discovery works without it");
     }
-    if (service.textAt("deploy", "mode").orElse("").startsWith("global")
-        || !service.textAt("deploy", "replicas").orElse("1").matches("[01]")
-        || Stream.of("update_config", "rollback_config")
-            .anyMatch(
-                key -> service.textAt("deploy", key, "order").orElse("").equals("start-first"))) {
+    if (!hasOneTask(service)) {
       diagnostics.reject(
           address,
           "only one task at a time can have a LAN address",
           "use one replica, and the update order stop-first");
     }
+  }
+
+  /** Returns whether the service never has two tasks, also during an update. */
+  static boolean hasOneTask(ComposeNode service) {
+    return !service.textAt("deploy", "mode").orElse("").startsWith("global")
+        && service
+            .textAt("deploy", "replicas")
+            .or(() -> service.textAt("scale"))
+            .orElse("1")
+            .matches("[01]")
+        && Stream.of("update_config", "rollback_config")
+            .noneMatch(
+                key -> service.textAt("deploy", key, "order").orElse("").equals("start-first"));
   }
 
   /**
@@ -131,14 +141,15 @@ public final class HostAccessKeys {
         service
             .textAt(LAN_ADDRESS)
             .flatMap(text -> InvalidValueException.ifValid(() -> new IpAddress(text)));
-    return Optional.of(new HostAccess(devices, address))
-        .filter(_ -> !devices.isEmpty() || address.isPresent());
+    Optional<NetworkNamespace> network = SharedNetworks.read(service);
+    return Optional.of(new HostAccess(devices, address, network))
+        .filter(_ -> !devices.isEmpty() || address.isPresent() || network.isPresent());
   }
 
   /** Returns what the services need. A text search avoids parsing most stacks. */
   public static SortedMap<ServiceName, HostAccess> of(RenderedStack stack) {
     SortedMap<ServiceName, HostAccess> all = new TreeMap<>();
-    if (stack.compose().contains(DEVICES) || stack.compose().contains(LAN_ADDRESS)) {
+    if (Stream.of(DEVICES, LAN_ADDRESS, SharedNetworks.KEY).anyMatch(stack.compose()::contains)) {
       ComposeYaml.services(stack)
           .forEach(service ->
               service.resources().hostAccess().ifPresent(it -> all.put(service.name(), it)));
@@ -151,10 +162,18 @@ public final class HostAccessKeys {
     return read(node)
         .map(access ->
             YamlTreeEdits.update(
-                YamlTreeEdits.withItem(
-                    remove(service), "volumes", access.grantFile() + ":/.host-access:ro"),
+                YamlTreeEdits.withItem(remove(service), "volumes", grantMount(access)),
                 "deploy",
                 deploy -> ComposeYaml.addConstraint(deploy, access.constraint())))
         .orElse(service);
+  }
+
+  /**
+   * runc refuses a mount in /proc, and only the wrapper removes it. Without the wrapper, a joining
+   * service would otherwise run on the host's network.
+   */
+  private static String grantMount(HostAccess access) {
+    return access.grantFile()
+        + (access.joined().isPresent() ? ":/proc/host-access:ro" : ":/.host-access:ro");
   }
 }

@@ -54,7 +54,8 @@ record HostNameKeyTranslator(
         read(PORT, ScalarType.TEXT)
             .flatMap(it -> diagnostics.parse(it, HostNameKeyTranslator::port))
             .orElse("80");
-    return withRoute(document, target, labels(stackName(values), rule, port));
+    String owner = SharedNetworks.ownerOf(new ComposeNode(KeyPath.ROOT, document), target);
+    return withRoute(document, owner, labels(stackName(values), rule, port));
   }
 
   static String stackName(VariableValues values) {

@@ -33,11 +33,19 @@ public final class NamedVolumes {
 
   private NamedVolumes() {}
 
-  /** Services that must run on the same node, and their mounts of the volumes that cause this. */
-  public record Group(List<VolumeMount> mounts) {
+  /**
+   * Services that must run on the same node, and their mounts of the volumes that cause this.
+   *
+   * @param members also has the services that only share a network namespace with one of them
+   */
+  public record Group(List<VolumeMount> mounts, List<ComposeService> members) {
+    public Group(List<VolumeMount> mounts) {
+      this(mounts, mounts.stream().map(VolumeMount::service).toList());
+    }
+
     public SortedSet<ServiceName> services() {
-      return mounts.stream()
-          .map(mount -> mount.service().name())
+      return members.stream()
+          .map(ComposeService::name)
           .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -50,31 +58,36 @@ public final class NamedVolumes {
 
     /** Omits the constraints that make a service follow its block volumes. */
     public List<String> constraints() {
-      return mounts.stream()
-          .flatMap(mount -> mount.service().metadata().constraints().stream())
+      return members.stream()
+          .flatMap(service -> service.metadata().constraints().stream())
           .filter(constraint -> !constraint.contains(BlockVolumeName.LABEL_PREFIX))
           .distinct()
           .toList();
     }
 
     private boolean isLinkedTo(VolumeMount other) {
-      return mounts.stream()
-          .anyMatch(mount ->
-              mount.volume().equals(other.volume())
-                  || mount.service().name().equals(other.service().name()));
+      return services().contains(other.service().name())
+          || mounts.stream().anyMatch(mount -> mount.volume().equals(other.volume()));
     }
   }
 
-  /** Groups the mounts that have a volume or a service in common, directly or indirectly. */
-  public static List<Group> groups(List<VolumeMount> mounts) {
+  /**
+   * Groups the mounts that have a volume, a service or a network namespace in common, directly or
+   * indirectly.
+   */
+  public static List<Group> groups(ComposeFile file, List<VolumeMount> mounts) {
     List<Group> groups = new ArrayList<>();
     for (VolumeMount mount : mounts) {
       List<Group> linked = groups.stream().filter(group -> group.isLinkedTo(mount)).toList();
       groups.removeIf(group -> group.isLinkedTo(mount));
+      List<VolumeMount> all =
+          Stream.concat(linked.stream().flatMap(group -> group.mounts().stream()), Stream.of(mount))
+              .toList();
       groups.add(
           new Group(
-              Stream.concat(
-                      linked.stream().flatMap(group -> group.mounts().stream()), Stream.of(mount))
+              all,
+              all.stream()
+                  .flatMap(it -> SharedNetworks.members(file, it.service()).stream())
                   .toList()));
     }
     return groups;
@@ -100,12 +113,17 @@ public final class NamedVolumes {
     if (!rendered.compose().contains(BlockVolumeName.LABEL_PREFIX)) {
       return List.of();
     }
+    ComposeFile file =
+        RenderedServices.parse(rendered.compose()).map(RenderedServices::file).orElse(null);
+    if (file == null) {
+      return List.of();
+    }
     List<VolumeMount> mounts =
-        mounts(rendered, stack).stream()
+        VolumeMount.all(file, stack).stream()
             .filter(mount -> mount.kind() == StorageKind.BLOCK)
             .toList();
     List<BlockVolumeGroup> all = new ArrayList<>();
-    for (Group group : groups(mounts)) {
+    for (Group group : groups(file, mounts)) {
       SortedMap<BlockVolumeName, Long> limits = new TreeMap<>();
       SortedMap<BlockVolumeName, Long> initial = new TreeMap<>();
       SortedSet<String> constraints = new TreeSet<>(group.constraints());

@@ -46,7 +46,7 @@ final class NetworkKeyTranslator {
     List<ComposeNode> services = root.children("services");
     services.forEach(this::collectAliases);
     Mapping document = YamlTreeEdits.mapServices((Mapping) root.tree(), this::translate);
-    return services.stream().anyMatch(service -> service.child(MODE).isPresent())
+    return services.stream().anyMatch(NetworkKeyTranslator::isOnHost)
         ? YamlTreeEdits.update(document, NETWORKS, NetworkKeyTranslator::withHostNetwork)
         : document;
   }
@@ -78,12 +78,18 @@ final class NetworkKeyTranslator {
 
   private Mapping translate(ComposeNode node, Mapping service) {
     Mapping rest = YamlTreeEdits.without(YamlTreeEdits.without(service, CONTAINER_NAME), "links");
-    return node.child(MODE).isPresent()
+    if (SharedNetworks.joins(node)) {
+      return rest;
+    }
+    return isOnHost(node)
         ? onHostNetwork(node, rest)
         : withAliases(node, withoutLocalPorts(node, rest));
   }
 
-  /** The schema has removed all network modes except host. */
+  private static boolean isOnHost(ComposeNode service) {
+    return service.textAt(MODE).equals(Optional.of(HOST));
+  }
+
   private Mapping onHostNetwork(ComposeNode node, Mapping service) {
     Mapping result = YamlTreeEdits.without(service, MODE);
     for (String key : List.of(PORTS, NETWORKS)) {
@@ -93,7 +99,7 @@ final class NetworkKeyTranslator {
     return YamlTreeEdits.withItem(result, NETWORKS, HOST);
   }
 
-  private static Mapping withHostNetwork(Mapping networks) {
+  static Mapping withHostNetwork(Mapping networks) {
     SourcePosition position = networks.position();
     Mapping named = YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "name", HOST);
     YamlNode external = new YamlNode.Scalar(position, "true", YamlNode.Style.PLAIN);

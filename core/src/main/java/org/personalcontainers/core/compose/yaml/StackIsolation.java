@@ -67,6 +67,7 @@ public final class StackIsolation {
                 YamlTreeEdits.empty(service.position()),
                 ComposeReferenceCheck.DEFAULT_NETWORK,
                 network));
+    result = SharedNetworks.remove(node, result);
     result = YamlTreeEdits.update(result, "deploy", StackIsolation::withoutRoutes);
     List<YamlNode> mounts = node.itemsAt("volumes").stream().map(StackIsolation::mount).toList();
     return mounts.isEmpty() ? result : LocalBindRewriter.withList(result, "volumes", mounts);

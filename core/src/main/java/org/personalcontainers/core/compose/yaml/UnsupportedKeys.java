@@ -36,12 +36,6 @@ final class UnsupportedKeys {
           "use generic_resources: instead, and configure those resources in the node's Docker"
               + " daemon");
 
-  private static final Rejected SHARED_NETWORK_MODE =
-      new Rejected(
-          "a service cannot share the network of another container, so its traffic would bypass"
-              + " that container (for example a VPN)",
-          "run both containers with docker compose on one node, outside of swarm");
-
   static final Restricted NETWORK_MODES =
       new Restricted(
           Map.of(
@@ -49,13 +43,9 @@ final class UnsupportedKeys {
               new Dropped(),
               "default",
               new Dropped(),
-              "service",
-              SHARED_NETWORK_MODE,
-              "container",
-              SHARED_NETWORK_MODE,
               "none",
               useNetworkInstead("closed", "{internal: true}")),
-          Set.of("host"),
+          Set.of("host", "service:", "container:"),
           Optional.of(useNetworkInstead("NAME", "{external: true}")));
 
   private static final Rejected NODE_LOCAL_DRIVER =

@@ -66,7 +66,7 @@ sealed interface ValueSchema {
 
     Optional<Rule> ruleFor(String text) {
       return Optional.ofNullable(rules.get(text.replaceFirst("(?s):.*", "")))
-          .or(() -> fallback.filter(_ -> !supported.contains(text)));
+          .or(() -> fallback.filter(_ -> !supported.contains(text.replaceFirst("(?s):.*", ":"))));
     }
   }
 

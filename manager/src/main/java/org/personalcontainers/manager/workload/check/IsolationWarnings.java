@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
+import org.personalcontainers.core.compose.yaml.HostAccessKeys;
 import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -21,6 +24,7 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
         || StackCatalogue.INGRESS_STACKS.contains(stack)) {
       return warnings;
     }
+    before.ifPresent(old -> warnings.addAll(newlyJoined(old, next)));
     boolean isShared = isOnSharedNetwork(next);
     if (!isShared && before.filter(IsolationWarnings::isOnSharedNetwork).isPresent()) {
       warnings.add(
@@ -36,6 +40,21 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
           "the ingress has no free network for this stack, so it first restarts with more networks; each node in turn serves no requests during its restart");
     }
     return warnings;
+  }
+
+  /** Until a service is replaced, and after a rollback, it bypasses a VPN that it is to join. */
+  private List<String> newlyJoined(StackRevision before, StackRevision next) {
+    SortedMap<ServiceName, HostAccess> access = HostAccessKeys.of(next.stack());
+    access.values().removeIf(it -> it.joined().isEmpty());
+    return access.isEmpty()
+        ? List.of()
+        : ComposeYaml.services(before.stack())
+            .filter(old -> access.containsKey(old.name()))
+            .filter(old -> old.resources().hostAccess().flatMap(HostAccess::joined).isEmpty())
+            .map(old ->
+                "service %s keeps its current network until it is replaced, and gets it back in a rollback; to prevent that, first run: pcctl stack scale %s %1$s=0"
+                    .formatted(old.name(), stack))
+            .toList();
   }
 
   private static boolean namesSharedNetwork(YamlNode node) {

@@ -194,7 +194,7 @@ public record VolumePlacement(
     List<NodeName> used =
         new ArrayList<>(records.stream().flatMap(entry -> entry.node().stream()).toList());
     Map<ServiceName, NodeName> nodes = new TreeMap<>();
-    for (Group group : NamedVolumes.groups(mounts)) {
+    for (Group group : NamedVolumes.groups(file, mounts)) {
       SortedSet<String> local = group.volumes(StorageKind.LOCAL);
       List<VolumeMount> onHost = group.mounts().stream().filter(pinsToPath).toList();
 
@@ -298,8 +298,8 @@ public record VolumePlacement(
   }
 
   private boolean hasHostAccess(Group group, NodeName node) {
-    return group.mounts().stream()
-        .flatMap(mount -> mount.service().resources().hostAccess().stream())
+    return group.members().stream()
+        .flatMap(service -> service.resources().hostAccess().stream())
         .allMatch(access -> new HostAccessPlacement(input).canProvide(access, node));
   }
 

@@ -99,11 +99,15 @@ public record ServiceOverrider(ApiContext context, StackName name) {
               .formatted(service, services.mode(service)),
           "change deploy.mode or deploy.placement in the compose file, and deploy it again");
     }
-    if (count > 1
-        && Optional.ofNullable(services.file().services().get(service))
-            .flatMap(it -> it.resources().hostAccess())
-            .flatMap(HostAccess::lanAddress)
-            .isPresent()) {
+    Optional<HostAccess> access =
+        Optional.ofNullable(services.file().services().get(service))
+            .flatMap(it -> it.resources().hostAccess());
+    if (count > 1 && access.flatMap(HostAccess::network).isPresent()) {
+      throw ApiException.unprocessable(
+          "cannot scale service \"" + service + "\" because it shares a network namespace",
+          "use 0 or 1 replicas, or remove network_mode");
+    }
+    if (count > 1 && access.flatMap(HostAccess::lanAddress).isPresent()) {
       throw ApiException.unprocessable(
           "cannot scale service \"" + service + "\" because only one task can have its LAN address",
           "use 0 or 1 replicas, or remove x-lan-address");

@@ -407,17 +407,28 @@ public record StackListBuilder(
     }
     HostAccessPlacement placement = new HostAccessPlacement(input);
     boolean isMissing = placement.isMissing(access, Optional.ofNullable(observed));
-    return !isMissing && placement.isLabeled(access)
-        ? service
-        : new StackList.Service(
-            service.name(),
-            service.image(),
-            service.running(),
-            service.desired(),
-            isMissing ? State.FAILED : State.STARTING,
-            isMissing
-                ? placement.describeMissing(access)
-                : "waiting for a node to set up " + access.requirement());
+    Optional<String> detail;
+    if (isMissing) {
+      detail = Optional.of(placement.describeMissing(access));
+    } else if (!placement.isLabeled(access.label())) {
+      detail = Optional.of("waiting for a node to set up " + access.requirement());
+    } else {
+      detail =
+          access
+              .joined()
+              .filter(network -> !placement.isLabeled(network.label()))
+              .map(network -> "waiting for the network of service " + network.owner());
+    }
+    return detail
+        .map(text ->
+            new StackList.Service(
+                service.name(),
+                service.image(),
+                service.running(),
+                service.desired(),
+                isMissing ? State.FAILED : State.STARTING,
+                text))
+        .orElse(service);
   }
 
   /** Swarm reports an error for a task that only waits until its block volume is mounted. */
