@@ -95,7 +95,10 @@ stop() {
     echo 'set -e'
     echo 'docker version'
     # shellcheck disable=SC2086
-    docker container inspect --format 'if docker container inspect {{.Id}} 2> /dev/null; then {{with .HostConfig.RestartPolicy}}docker update --restart={{or .Name "no"}}{{if ne (print .MaximumRetryCount) "0"}}:{{.MaximumRetryCount}}{{end}}{{end}} {{.Id}}{{if .State.Running}}; docker start {{.Id}}{{end}}; fi' $4 $3
+    starts=$(docker container inspect --format '{{.HostConfig.NetworkMode}} if docker container inspect {{.Id}} 2> /dev/null; then {{with .HostConfig.RestartPolicy}}docker update --restart={{or .Name "no"}}{{if ne (print .MaximumRetryCount) "0"}}:{{.MaximumRetryCount}}{{end}}{{end}} {{.Id}}{{if .State.Running}}; docker start {{.Id}}{{end}}; fi' $4 $3)
+    # A container that joins the network of another can start only after it.
+    printf '%s\n' "$starts" | sed -n '/^container:/!s/^[^ ]* //p'
+    printf '%s\n' "$starts" | sed -n 's/^container:[^ ]* //p'
     echo "rm '$state/$1/$2'; sync -f $state"
   } > "$state/$1/new"
   sync "$state/$1/new"

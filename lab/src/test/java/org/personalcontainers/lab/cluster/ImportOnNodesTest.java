@@ -323,4 +323,33 @@ class ImportOnNodesTest {
     old.shell("cd /home/pi/tiny && docker compose down && sh /var/lib/pcctl-import/tiny/*.sh");
     assertEquals("", old.shell("find /var/lib/pcctl-import/tiny -name '*.sh'"));
   }
+
+  /** The service that joins comes first in the file and by its name. */
+  @Test
+  @Order(7)
+  void importsServicesThatShareNetworkAndGoesBack() {
+    old.shell(
+        """
+        mkdir /home/pi/pair; cd /home/pi/pair
+        cat > compose.yml <<'END'
+        x-idle: &idle {image: "%s:5000/postgres:17", entrypoint: [sleep, 1d], stop_signal: SIGKILL}
+        services:
+          app: {<<: *idle, network_mode: "service:vpn", volumes: ["data:/data"]}
+          vpn: {<<: *idle}
+        volumes: {data: {}}
+        END
+        docker compose up --detach
+        docker compose exec -T app sh -c 'echo kept > /data/file'
+        """
+            .formatted(registry.address()));
+
+    succeed("pcctl stack import pi@old:pair --yes");
+
+    assertEquals("kept", succeed("pcctl stack exec pair app cat /data/file"));
+    assertEquals(
+        succeed("pcctl stack exec pair vpn readlink /proc/self/ns/net"),
+        succeed("pcctl stack exec pair app readlink /proc/self/ns/net"));
+    succeed("pcctl stack rm pair --yes; ssh pi@old 'sudo sh /var/lib/pcctl-import/pair/*.sh'");
+    assertEquals(2, runningOnSource("pair"));
+  }
 }
