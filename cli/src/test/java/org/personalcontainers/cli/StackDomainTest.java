@@ -83,6 +83,28 @@ final class StackDomainTest extends ShopStackFixture {
   }
 
   @Test
+  void asksForPortOfServiceOnHostNetwork() throws IOException {
+    String file = file("shop.yml", "services: {web: {image: a, network_mode: host}}");
+
+    CliResult result =
+        fixture.atTerminal(
+            "8123\ny\n", "stack", "deploy", file, "--domain=a.example.org", "--no-wait");
+
+    assertTrue(result.err().contains("Port on which service web answers"), result.err());
+    assertTrue(documentText("stack/shop/1").contains("shop-web-8123.loadbalancer.server.port"));
+  }
+
+  @Test
+  void warnsThatServiceBypassesNewVpnUntilItIsReplaced() throws IOException {
+    succeed("services: {web: {image: a}}");
+
+    CliResult result =
+        deploy("shop", "services: {vpn: {image: v}, web: {image: a, network_mode: 'service:vpn'}}");
+
+    assertTrue(result.err().contains("first run: pcctl stack scale shop web=0"), result.err());
+  }
+
+  @Test
   void routesLoopbackPortWithoutWarning() throws IOException {
     CliResult result =
         deploy(

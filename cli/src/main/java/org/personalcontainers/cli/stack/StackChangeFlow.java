@@ -193,6 +193,7 @@ public record StackChangeFlow(Invocation cli, StackName name, Goal goal) {
               .build(
                   resolved, stored, new ImageUploader(cli.client(), cli.console()), cli.isDryRun());
     }
+    resolved = HostPortPrompt.complete(compose, resolved, stored, cli);
     ValidatedStack stack = ValidatedStack.of(compose, resolved, stored.byName());
     AcmeEmailPrompt.prompt(name, cli);
     StackChangeFlow flow = new StackChangeFlow(cli, name, Goal.RUNNING);
