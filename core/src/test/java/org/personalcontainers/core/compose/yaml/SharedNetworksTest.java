@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,11 @@ class SharedNetworksTest {
   }
 
   private static ComposeService service(RenderedStack stack, ServiceName name) {
-    return ComposeYaml.parse(stack).orElseThrow().services().get(name);
+    return at(ComposeYaml.parse(stack).orElseThrow().services(), name);
+  }
+
+  private static <T> T at(Map<ServiceName, T> values, ServiceName name) {
+    return Objects.requireNonNull(values.get(name));
   }
 
   private static ComposeFile forDocker(RenderedStack stack) {
@@ -66,12 +71,12 @@ class SharedNetworksTest {
 
     var access = HostAccessKeys.of(stack);
     assertEquals(
-        Optional.of(new NetworkNamespace("media_vpn", VPN, true)), access.get(APP).network());
+        Optional.of(new NetworkNamespace("media_vpn", VPN, true)), at(access, APP).network());
     assertEquals(
-        Optional.of(new NetworkNamespace("media_vpn", VPN, false)), access.get(VPN).network());
+        Optional.of(new NetworkNamespace("media_vpn", VPN, false)), at(access, VPN).network());
     assertEquals(
         List.of(VPN),
-        ServiceDependencies.of(stack).get(APP).stream().map(ServiceDependency::service).toList());
+        at(ServiceDependencies.of(stack), APP).stream().map(ServiceDependency::service).toList());
   }
 
   @Test
@@ -85,7 +90,7 @@ class SharedNetworksTest {
             Map.of("PCCTL_STACK", "bank"));
 
     assertEquals(Set.of(APP, VPN), HostAccessKeys.of(stack).keySet());
-    assertEquals("media_vpn", HostAccessKeys.of(stack).get(APP).network().orElseThrow().name());
+    assertEquals("media_vpn", at(HostAccessKeys.of(stack), APP).network().orElseThrow().name());
   }
 
   @Test
@@ -95,17 +100,17 @@ class SharedNetworksTest {
         render(
             "vpn: {image: v}, app: {%s, devices: [/dev/dri], deploy: {placement: {constraints: [%s]}}}"
                 .formatted(JOINS, ssd));
-    HostAccess app = HostAccessKeys.of(stack).get(APP);
-    HostAccess vpn = HostAccessKeys.of(stack).get(VPN);
+    HostAccess app = at(HostAccessKeys.of(stack), APP);
+    HostAccess vpn = at(HostAccessKeys.of(stack), VPN);
 
     var services = forDocker(stack).services();
 
     assertEquals(
         Set.of(ssd, vpn.constraint(), app.constraint()),
-        Set.copyOf(services.get(VPN).metadata().constraints()));
+        Set.copyOf(at(services, VPN).metadata().constraints()));
     assertEquals(
         Set.of(ssd, app.constraint(), app.network().orElseThrow().constraint()),
-        Set.copyOf(services.get(APP).metadata().constraints()));
+        Set.copyOf(at(services, APP).metadata().constraints()));
   }
 
   @Test
@@ -113,7 +118,7 @@ class SharedNetworksTest {
     ComposeFile file = forDocker(render("vpn: {image: v}, app: {" + JOINS + "}"));
 
     assertEquals(
-        "/proc/host-access", file.services().get(APP).resources().mounts().getFirst().target());
+        "/proc/host-access", at(file.services(), APP).resources().mounts().getFirst().target());
     assertEquals(
         List.of("NET_RAW"),
         ComposeNode.root(file)
