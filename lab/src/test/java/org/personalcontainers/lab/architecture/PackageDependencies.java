@@ -113,13 +113,12 @@ record PackageDependencies(String root) {
                   "manager.cluster.peer",
                   "manager.cluster.peer.jgroups",
                   "manager.server",
+                  "manager.store.atomix",
                   "manager.store.encryption",
                   "manager.store.events")),
           Map.entry(
               "manager.api",
               Set.of(
-                  "manager.workload.source",
-                  "manager.workload.login",
                   "manager.access",
                   "manager.cluster.join",
                   "manager.cluster.maintenance",
@@ -148,10 +147,12 @@ record PackageDependencies(String root) {
                   "manager.workload.deploy",
                   "manager.workload.exec",
                   "manager.workload.files",
+                  "manager.workload.login",
                   "manager.workload.ownership",
                   "manager.workload.registry",
                   "manager.workload.schedule",
                   "manager.workload.secret",
+                  "manager.workload.source",
                   "manager.workload.stack")),
           Map.entry(
               "manager.cluster.join",
@@ -163,7 +164,6 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.cluster.maintenance",
               Set.of(
-                  "manager.workload.image",
                   "manager.access",
                   "manager.cluster.node",
                   "manager.cluster.spec",
@@ -177,7 +177,7 @@ record PackageDependencies(String root) {
                   "manager.storage.backup",
                   "manager.store",
                   "manager.store.history",
-                  "manager.workload.registry",
+                  "manager.workload.image",
                   "manager.workload.stack")),
           Map.entry(
               "manager.cluster.membership",
@@ -200,7 +200,6 @@ record PackageDependencies(String root) {
                   "manager.control.state",
                   "manager.store",
                   "manager.store.history",
-                  "manager.workload.check",
                   "manager.workload.stack")),
           Map.entry(
               "manager.cluster.peer",
@@ -230,6 +229,7 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.cluster.spec",
               Set.of(
+                  "manager.access",
                   "manager.cluster.join",
                   "manager.control.agents",
                   "manager.control.operation",
@@ -244,6 +244,7 @@ record PackageDependencies(String root) {
                   "manager.workload.deploy",
                   "manager.workload.image",
                   "manager.workload.ownership",
+                  "manager.workload.placement",
                   "manager.workload.secret",
                   "manager.workload.stack")),
           Map.entry("manager.control.agents", Set.of("manager.control.reconciler")),
@@ -291,23 +292,21 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.monitoring.doctor",
               Set.of(
-                  "manager.workload.image",
-                  "manager.store.history",
-                  "manager.workload.check",
                   "manager.control.agents",
                   "manager.control.operation",
                   "manager.control.reconciler",
                   "manager.control.request",
                   "manager.control.state",
                   "manager.store",
+                  "manager.store.history",
                   "manager.store.secret",
                   "manager.workload.certificates",
-                  "manager.workload.registry",
+                  "manager.workload.image",
+                  "manager.workload.placement",
                   "manager.workload.stack")),
           Map.entry(
               "manager.monitoring.health",
               Set.of(
-                  "manager.workload.image",
                   "manager.cluster.join",
                   "manager.control.agents",
                   "manager.control.operation",
@@ -323,6 +322,7 @@ record PackageDependencies(String root) {
                   "manager.workload.certificates",
                   "manager.workload.check",
                   "manager.workload.gate",
+                  "manager.workload.image",
                   "manager.workload.schedule",
                   "manager.workload.stack")),
           Map.entry(
@@ -348,9 +348,6 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.server",
               Set.of(
-                  "manager.workload.image",
-                  "manager.workload.source",
-                  "manager.workload.login",
                   "manager.access",
                   "manager.api",
                   "manager.cluster.join",
@@ -383,8 +380,11 @@ record PackageDependencies(String root) {
                   "manager.workload.certificates",
                   "manager.workload.files",
                   "manager.workload.gate",
+                  "manager.workload.image",
+                  "manager.workload.login",
                   "manager.workload.registry",
                   "manager.workload.schedule",
+                  "manager.workload.source",
                   "manager.workload.stack")),
           Map.entry(
               "manager.storage.heal",
@@ -399,7 +399,6 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.storage.backup",
               Set.of(
-                  "manager.workload.image",
                   "manager.cluster.spec",
                   "manager.control.agents",
                   "manager.control.operation",
@@ -412,26 +411,27 @@ record PackageDependencies(String root) {
                   "manager.store.events",
                   "manager.store.history",
                   "manager.workload.deploy",
+                  "manager.workload.image",
                   "manager.workload.ownership",
                   "manager.workload.stack")),
           Map.entry(
               "manager.storage.data",
               Set.of(
-                  "manager.workload.image",
                   "manager.control.operation",
                   "manager.control.reconciler",
                   "manager.control.request",
                   "manager.control.state",
                   "manager.store",
                   "manager.store.history",
-                  "manager.workload.check",
                   "manager.workload.deploy",
+                  "manager.workload.image",
                   "manager.workload.ownership",
+                  "manager.workload.placement",
                   "manager.workload.stack")),
           Map.entry("manager.store", Set.of()),
           Map.entry("manager.store.atomix", Set.of("manager.store")),
           Map.entry("manager.store.encryption", Set.of("manager.store")),
-          Map.entry("manager.store.events", Set.of("manager.control.reconciler", "manager.store")),
+          Map.entry("manager.store.events", Set.of("manager.store")),
           Map.entry("manager.store.history", Set.of("manager.control.reconciler", "manager.store")),
           Map.entry("manager.store.secret", Set.of("manager.access", "manager.store")),
           Map.entry(
@@ -448,15 +448,15 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.workload.check",
               Set.of(
+                  "manager.access",
                   "manager.control.agents",
                   "manager.control.reconciler",
                   "manager.control.request",
-                  "manager.control.state",
+                  "manager.workload.ownership",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.deploy",
               Set.of(
-                  "manager.workload.image",
                   "manager.access",
                   "manager.control.reconciler",
                   "manager.control.request",
@@ -466,18 +466,19 @@ record PackageDependencies(String root) {
                   "manager.store.history",
                   "manager.store.secret",
                   "manager.workload.check",
+                  "manager.workload.image",
                   "manager.workload.ownership",
+                  "manager.workload.placement",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.schedule",
               Set.of(
-                  "manager.workload.image",
                   "manager.control.reconciler",
                   "manager.control.request",
                   "manager.control.state",
                   "manager.store",
                   "manager.store.events",
-                  "manager.workload.registry",
+                  "manager.workload.image",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.exec",
@@ -510,7 +511,7 @@ record PackageDependencies(String root) {
                   "manager.control.state",
                   "manager.store",
                   "manager.store.events",
-                  "manager.workload.deploy",
+                  "manager.workload.check",
                   "manager.workload.ownership",
                   "manager.workload.stack")),
           Map.entry(
@@ -538,38 +539,46 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.workload.image",
               Set.of(
-                  "manager.control.state",
                   "manager.control.agents",
                   "manager.control.reconciler",
                   "manager.control.request",
+                  "manager.control.state",
                   "manager.store",
+                  "manager.workload.stack")),
+          Map.entry(
+              "manager.workload.placement",
+              Set.of(
+                  "manager.control.agents",
+                  "manager.control.reconciler",
+                  "manager.control.request",
+                  "manager.control.state",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.registry",
               Set.of(
-                  "manager.control.planner",
-                  "manager.control.operation",
-                  "manager.workload.image",
                   "manager.access",
                   "manager.control.agents",
+                  "manager.control.operation",
+                  "manager.control.planner",
                   "manager.control.reconciler",
                   "manager.control.request",
                   "manager.control.state",
                   "manager.store",
                   "manager.store.events",
                   "manager.workload.deploy",
+                  "manager.workload.image",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.secret",
               Set.of(
-                  "manager.workload.deploy",
-                  "manager.workload.image",
                   "manager.access",
                   "manager.control.reconciler",
                   "manager.control.request",
                   "manager.control.state",
                   "manager.store",
                   "manager.store.secret",
+                  "manager.workload.check",
+                  "manager.workload.image",
                   "manager.workload.ownership",
                   "manager.workload.stack")),
           Map.entry(
@@ -582,7 +591,6 @@ record PackageDependencies(String root) {
                   "manager.store",
                   "manager.workload.deploy",
                   "manager.workload.ownership",
-                  "manager.workload.registry",
                   "manager.workload.stack")),
           Map.entry(
               "manager.workload.stack",
@@ -594,7 +602,7 @@ record PackageDependencies(String root) {
                   "manager.store.secret")),
           Map.entry("lab.bench", Set.of("lab.cluster", "lab.real", "lab.sim.world")),
           Map.entry("lab.cluster", Set.of("lab.image", "lab.real")),
-          Map.entry("lab.drill", Set.of("lab.cluster", "lab.image", "lab.security", "lab.real")),
+          Map.entry("lab.drill", Set.of("lab.cluster", "lab.image", "lab.real", "lab.security")),
           Map.entry("lab.security", Set.of("lab.cluster", "lab.real")),
           Map.entry("lab.image", Set.of("lab.real")),
           Map.entry("lab.real", Set.of()),

@@ -47,7 +47,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.UnknownOutcomeException;
 import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.storage.backup.BackupService;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.deploy.StackDeployer;
 
 /**
  * Runs backups, restores and maintenance with hung jobs, full disks, wrong clocks and new leaders.
@@ -96,7 +96,7 @@ final class BackupSimulationTest {
       throws InterruptedException {
     var request = new DeployStackRequest("compose.yml", COMPOSE, new TreeMap<>(), new TreeMap<>());
     cluster.request(api ->
-        new StackUpdater(api, stack).deploy(request, Optional.empty(), true, _ -> {}, ADMIN));
+        new StackDeployer(api, stack).deploy(request, Optional.empty(), true, _ -> {}, ADMIN));
   }
 
   private static OperationId backUp(OperationSimulation cluster, StackName stack)

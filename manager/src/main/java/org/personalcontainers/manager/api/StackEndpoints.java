@@ -38,16 +38,19 @@ import org.personalcontainers.manager.control.state.ClusterSnapshot;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
 import org.personalcontainers.manager.workload.deploy.ComposeImport;
 import org.personalcontainers.manager.workload.deploy.ServiceOverrider;
+import org.personalcontainers.manager.workload.deploy.StackDeployer;
 import org.personalcontainers.manager.workload.deploy.StackEdit;
 import org.personalcontainers.manager.workload.deploy.StackHistoryView;
+import org.personalcontainers.manager.workload.deploy.StackRemover;
+import org.personalcontainers.manager.workload.deploy.StackRollback;
 import org.personalcontainers.manager.workload.deploy.StackStartStop;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.registry.ImageUpdateRecord;
 import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /** Stack endpoints. They store the desired state, which the leader then reconciles. */
 record StackEndpoints(
@@ -163,7 +166,7 @@ record StackEndpoints(
     StackName name = apiRequest.path(STACK);
     SortedMap<VariableName, String> passwords =
         new StackPasswords(StackRepository.of(context), name)
-            .of(new StackUpdater(context, name).effectiveRevision());
+            .of(new StackStateLookup(context, name).effectiveRevision());
     if (passwords.isEmpty()) {
       throw ApiException.notFound(
           "no passwords are stored for stack \"" + name + "\"",
@@ -185,19 +188,18 @@ record StackEndpoints(
       throws InterruptedException {
     StackName name = apiRequest.path(STACK);
     new StackOwnership(context, name).claim(apiRequest, uploads);
-    StackUpdater updater = new StackUpdater(context, name);
     DeployStackResult change =
-        uploads.checkExisting(updater.deploy(request, edit, setsEmail, _ -> {}, apiRequest));
+        uploads.checkExisting(
+            new StackDeployer(context, name).deploy(request, edit, setsEmail, _ -> {}, apiRequest));
     return complete(apiRequest, change, EventType.STACK_DEPLOYED, "deployed");
   }
 
   private DeployStackResult rollback(ApiRequest request) throws InterruptedException {
     return complete(
-        request, updater(request).rollback(request), EventType.STACK_ROLLED_BACK, "rolled back");
-  }
-
-  private StackUpdater updater(ApiRequest request) {
-    return new StackUpdater(context, request.path(STACK));
+        request,
+        new StackRollback(context, request.path(STACK)).rollback(request),
+        EventType.STACK_ROLLED_BACK,
+        "rolled back");
   }
 
   private StackHistoryView historyView(ApiRequest apiRequest) {
@@ -221,7 +223,7 @@ record StackEndpoints(
   }
 
   private DeployStackResult stop(ApiRequest request) throws InterruptedException {
-    DeployStackResult change = new StackStartStop(context, updater(request)).stop(request);
+    DeployStackResult change = new StackStartStop(context, request.path(STACK)).stop(request);
     return complete(request, change, EventType.STACK_STOPPED, "stopped");
   }
 
@@ -236,12 +238,12 @@ record StackEndpoints(
   }
 
   private DeployStackResult start(ApiRequest request) throws InterruptedException {
-    DeployStackResult change = new StackStartStop(context, updater(request)).start(request);
+    DeployStackResult change = new StackStartStop(context, request.path(STACK)).start(request);
     return complete(request, change, EventType.STACK_STARTED, "started");
   }
 
   private DeployStackResult remove(ApiRequest request) throws InterruptedException {
-    DeployStackResult change = updater(request).remove(request);
+    DeployStackResult change = new StackRemover(context, request.path(STACK)).remove(request);
     return complete(request, change, EventType.STACK_REMOVED, "removed");
   }
 

@@ -57,7 +57,7 @@ import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
-import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.IngressMismatch;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention.StackQuota;
 import org.personalcontainers.transport.http.RequestTarget;
@@ -232,8 +232,8 @@ public final class StackApiFixture {
   }
 
   /** Returns the stacks that do not match the ingress section of the spec. */
-  public List<InternalIngressCheck.Mismatch> ingressMismatches() {
-    return InternalIngressCheck.mismatches(
+  public List<IngressMismatch> ingressMismatches() {
+    return IngressMismatch.findAll(
         cluster.lastPass().orElseThrow().input(), new StackRepository(cluster.documents()));
   }
 

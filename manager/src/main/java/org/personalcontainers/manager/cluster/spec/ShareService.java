@@ -27,7 +27,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.history.NodeYamlEditor;
 import org.personalcontainers.manager.store.secret.SecretRepository;
-import org.personalcontainers.manager.workload.check.ShareCheck;
+import org.personalcontainers.manager.workload.placement.ShareUsage;
 import org.personalcontainers.manager.workload.secret.SecretUpdater;
 
 /** Lists and changes the NAS shares in cluster.yml. */
@@ -46,8 +46,8 @@ public record ShareService(ApiContext context) {
                     config,
                     name.path(),
                     input.shareStatuses(name),
-                    ShareCheck.stacksUsing(context, name),
-                    new ShareCheck(input.spec()).hasBackups(name))));
+                    ShareUsage.stacksUsing(context, name),
+                    new ShareUsage(input.spec()).hasBackups(name))));
     return new ShareList(all);
   }
 

@@ -2,6 +2,7 @@ package org.personalcontainers.manager.cluster.spec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.control.PlanResponse;
@@ -13,10 +14,12 @@ import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.deploy.BackupBeforeUpdate;
+import org.personalcontainers.manager.workload.deploy.StackDeployer;
 import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /**
  * The running stacks that a change of cluster.yml deploys again.
@@ -26,25 +29,26 @@ import org.personalcontainers.manager.workload.stack.StackRepository;
  */
 record SpecRedeployments(
     ApiContext context,
-    List<StackUpdater> immediate,
+    List<StackName> immediate,
     SortedMap<StackName, DeployStackRequest> imageUpdates) {
   static SpecRedeployments of(
       ApiContext context, SpecStackDeployer deployer, ClusterState before, ClusterState after) {
-    List<StackUpdater> immediate =
+    List<StackName> immediate =
         before.stacks().entrySet().stream()
             .filter(it ->
                 it.getValue() instanceof DesiredStack.Running old
                     && after.stacks().get(it.getKey()) instanceof DesiredStack.Running next
                     && !old.content().equals(next.content()))
-            .map(it -> new StackUpdater(context, it.getKey()))
+            .map(Map.Entry::getKey)
             .toList();
     return new SpecRedeployments(context, immediate, deployer.imageUpdates(before.spec(), after));
   }
 
   /** Throws if replacing a task would delete data that no plan has shown as temporary. */
   void validate() {
-    for (StackUpdater stack : immediate) {
-      ImageVolumeCheck.of(context, stack.name(), stack.effectiveRevision()).requireNoData();
+    for (StackName stack : immediate) {
+      ImageVolumeCheck.of(context, stack, new StackStateLookup(context, stack).effectiveRevision())
+          .requireNoData();
     }
   }
 
@@ -55,7 +59,7 @@ record SpecRedeployments(
       waiting.removeIf(it -> it.subject().equals(PlanSubject.Kind.STACK.named(name)));
       waiting.add(note(name, "is updated when the nodes have its new images", Optional.empty()));
     }
-    for (StackUpdater stack : notBackedUp()) {
+    for (BackupBeforeUpdate stack : notBackedUp()) {
       String remedy = "to make one first, run: pcctl backup run " + stack.name();
       waiting.add(note(stack.name(), "is updated without a backup", Optional.of(remedy)));
     }
@@ -72,14 +76,17 @@ record SpecRedeployments(
         Optional.empty());
   }
 
-  private List<StackUpdater> notBackedUp() {
-    return immediate.stream().filter(StackUpdater::hasDataToBackUp).toList();
+  private List<BackupBeforeUpdate> notBackedUp() {
+    return immediate.stream()
+        .map(name -> new BackupBeforeUpdate(context, name))
+        .filter(BackupBeforeUpdate::hasDataToBackUp)
+        .toList();
   }
 
   /** If an update is refused, the old version keeps running, and the status reports the stack. */
   void afterCommit(RequestContext apiRequest) throws InterruptedException {
     notBackedUp()
-        .forEach(it -> it.reportSkippedBackup("cluster.yml has changed its settings", apiRequest));
+        .forEach(it -> it.reportSkipped("cluster.yml has changed its settings", apiRequest));
     List<String> refused = new ArrayList<>();
     for (var update : imageUpdates.entrySet()) {
       StackName name = update.getKey();
@@ -87,7 +94,7 @@ record SpecRedeployments(
           RequestContext.unattended(
               StackAuthorizer.ownerOf(name, StackRepository.of(context)), "cluster.yml");
       try {
-        new StackUpdater(context, name)
+        new StackDeployer(context, name)
             .deploy(update.getValue(), Optional.empty(), false, _ -> {}, asOwner);
       } catch (ApiException e) {
         refused.add("stack %s was not updated: %s".formatted(name, e.error().message()));

@@ -40,12 +40,12 @@ import org.personalcontainers.manager.control.request.Attribution;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.DocumentWrite;
-import org.personalcontainers.manager.workload.check.TraefikNameCheck;
-import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.check.DeploymentChecks;
+import org.personalcontainers.manager.workload.check.DeploymentInput;
 import org.personalcontainers.manager.workload.deploy.DeployRequestParser;
 import org.personalcontainers.manager.workload.deploy.StackEdit;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -351,18 +351,18 @@ public record SpecStackDeployer(
       AuthorizedRevision authorized =
           StackAuthorizer.asOwner(name, state, repository, planningInput.apply(state))
               .checkRevision(name, revision);
-      return repository
-          .resolveSecrets(name, revision)
-          .map(StackStateLookup::checkSize)
-          .map(new VolumeLocationCheck(state, repository, name)::validate)
-          .map(new TraefikNameCheck(state, repository, name, retention.inUse())::validate)
-          .map(resolved ->
-              StackStateLookup.desired(name, resolved, existing)
-                  .withSettings(specSettings.content()))
-          .map(desired -> retention.withFallbacks(desired, revision))
-          .map(desired ->
-              new Deployment(
-                  withFiles(retention.writes(authorized), parsed), desired, imageUpdate));
+      DeploymentInput input =
+          DeploymentInput.of(
+              planningInput.apply(state), repository, name, revision, retention.inUse());
+      DeploymentChecks.checkRevision(input);
+      DesiredStack.Running desired =
+          StackStateLookup.desired(name, input.resolved(), existing)
+              .withSettings(specSettings.content());
+      return Optional.of(
+          new Deployment(
+              withFiles(retention.writes(authorized), parsed),
+              retention.withFallbacks(desired, revision),
+              imageUpdate));
     } catch (ApiException needsOperator) {
       return Optional.empty();
     }

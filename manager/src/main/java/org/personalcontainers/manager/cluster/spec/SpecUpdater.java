@@ -53,7 +53,7 @@ import org.personalcontainers.manager.store.history.LineDiff;
 import org.personalcontainers.manager.store.history.SpecHistory;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.check.InternalIngressCheck;
-import org.personalcontainers.manager.workload.check.ShareCheck;
+import org.personalcontainers.manager.workload.placement.ShareUsage;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
@@ -367,10 +367,10 @@ public record SpecUpdater(ApiContext context) {
           });
       checkSettings(state);
       checkAlertSecrets(state);
-      new ShareCheck(spec).checkRemovals(context);
+      new ShareUsage(spec).checkRemovals(context);
       if (!spec.ingress().internal().equals(state.spec().ingress().internal())) {
-        new InternalIngressCheck(spec.ingress())
-            .checkPorts(StackRepository.of(context), state.stacks());
+        InternalIngressCheck.checkPorts(
+            spec.ingress(), StackRepository.of(context), state.stacks());
       }
       Proposal.Accepted next = nextState(state);
       if (BlockStoreEditor.isMissing(next.state())) {

@@ -32,7 +32,7 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.history.BlockStoreEditor;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 
 /** Starts a self-test and records the result of each check. A failed check does not end it. */
 public record SelfTestHandler(ApiContext context) implements OperationHandler<SelfTest> {

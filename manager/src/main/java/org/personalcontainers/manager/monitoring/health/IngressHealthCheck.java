@@ -14,7 +14,7 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.manager.control.request.NameListFormatter;
-import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.IngressMismatch;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Checks the floating address, the internal entry point, and that the stacks match the latter. */
@@ -25,8 +25,8 @@ final class IngressHealthCheck implements HealthCheck {
     spec.ingress().vip().ifPresent(vip -> checkVip(vip, input.cluster(), findings));
     Optional<InternalIngress> internal = spec.ingress().internal();
     internal.ifPresent(config -> checkListeners(config, input, findings));
-    for (InternalIngressCheck.Mismatch mismatch :
-        InternalIngressCheck.mismatches(input.cluster(), new StackRepository(input.documents()))) {
+    for (IngressMismatch mismatch :
+        IngressMismatch.findAll(input.cluster(), new StackRepository(input.documents()))) {
       findings.warning(
           FindingCode.INGRESS_MISMATCH,
           EventSubject.Kind.STACK.named(mismatch.stack()),

@@ -18,7 +18,7 @@ import org.personalcontainers.manager.control.operation.OperationView;
 import org.personalcontainers.manager.control.preview.PlanView;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
-import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.IngressMismatch;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /**
@@ -109,8 +109,7 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
     }
     if (!problems.stuck().isEmpty()
         || hasWait(waiting, PlanResponse.Kind.MANUAL_ACTION)
-        || !InternalIngressCheck.mismatches(input, new StackRepository(cluster.documents()))
-            .isEmpty()) {
+        || !IngressMismatch.findAll(input, new StackRepository(cluster.documents())).isEmpty()) {
       return ClusterStatus.State.MANUAL_ACTION_REQUIRED;
     }
     // During a drain, swarm is moving tasks.

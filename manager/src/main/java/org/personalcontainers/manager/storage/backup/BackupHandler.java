@@ -35,9 +35,9 @@ import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Prop
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentWrite;
+import org.personalcontainers.manager.workload.deploy.DeploymentWriter;
 import org.personalcontainers.manager.workload.deploy.ServiceOverrider;
 import org.personalcontainers.manager.workload.deploy.StackImport;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.stack.StackFileWriter;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -287,7 +287,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
           Proposal next =
               switch (action) {
                 case BackupAction.BackUp it when it.deploys().isPresent() ->
-                    new StackUpdater(context, it.stack().orElseThrow())
+                    new DeploymentWriter(context, it.stack().orElseThrow())
                         .deployPending(done, running.operation().requestedBy());
                 case BackupAction.Restore it when it.stack().isPresent() -> {
                   ClusterState complete = done.withCompleteData(it.stack().get());

@@ -47,7 +47,6 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.Attribution;
 import org.personalcontainers.manager.workload.deploy.StackImport;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
@@ -93,7 +92,7 @@ final class BackupJobList {
     this.state = context.state();
     this.data = new StackData(state, StackRepository.of(context));
     this.coverage = new BackupCoverage(data);
-    this.current = stack.flatMap(name -> new StackUpdater(context, name).effectiveRevision());
+    this.current = stack.flatMap(name -> new StackStateLookup(context, name).effectiveRevision());
     this.tasks =
         isRunning() ? new StackTaskLookup(context).list(stack.orElseThrow()).tasks() : List.of();
   }

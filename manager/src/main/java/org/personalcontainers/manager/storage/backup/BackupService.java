@@ -56,7 +56,6 @@ import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.history.NodeYamlEditor;
 import org.personalcontainers.manager.workload.deploy.StackImport;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
@@ -84,7 +83,7 @@ public record BackupService(ApiContext context) {
           coverage.flatMap(all ->
               stack.isEmpty()
                   ? Optional.of(all.ofCluster())
-                  : new StackUpdater(context, stack.get())
+                  : new StackStateLookup(context, stack.get())
                       .effectiveRevision()
                       .map(revision ->
                           all.of(
@@ -492,7 +491,7 @@ public record BackupService(ApiContext context) {
           "choose another name, or remove that stack");
     }
     stack.ifPresent(name ->
-        ImageVolumeCheck.of(context, name, new StackUpdater(context, name).effectiveRevision())
+        ImageVolumeCheck.of(context, name, new StackStateLookup(context, name).effectiveRevision())
             .requireNoData());
     BackupJobList.Restoration restoration = jobs.restoration(manifest, id, request.actor());
     boolean replaces = jobs.isDeployed() || !jobs.existing(restoration).isEmpty();

@@ -33,12 +33,12 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.history.BlockStoreEditor;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /** Checks that a volume can be moved, and starts the operation. */
 public record VolumeMoveService(ApiContext context) {
@@ -133,7 +133,7 @@ public record VolumeMoveService(ApiContext context) {
         throw refuse("it is there already", "choose another node or kind");
       }
       ImageVolumeCheck.of(
-              context, use.stack(), new StackUpdater(context, use.stack()).effectiveRevision())
+              context, use.stack(), new StackStateLookup(context, use.stack()).effectiveRevision())
           .requireNoData();
       List<Copy> copies =
           first.equals(last)

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.compose.ExternalResource.Kind;
 import org.personalcontainers.core.compose.yaml.ComposePrivileges;
+import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.ExternalReferences.Reference;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SpellingSuggester;
@@ -19,25 +20,26 @@ import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
-import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**
  * Checks that the external networks, configs and secrets of a stack exist. Docker would report a
  * missing one only after it has created a part of the stack.
  */
-public record ExternalResourceCheck(ApiContext context) {
-
+final class ExternalResourceCheck implements DeploymentCheck {
   /**
    * Returns a warning for each resource that cannot be checked now.
    *
    * @throws ApiException if a resource does not exist
    */
-  public List<String> validate(String file, List<Reference> references) {
+  @Override
+  public List<String> checkFile(DeploymentInput input, SubmittedFile file) {
+    ApiContext context = file.context();
+    List<Reference> references = ExternalReferences.of(file.compose());
     List<FileProblem> problems = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     for (Kind kind : Kind.values()) {
-      Set<String> existing = managedNames(kind);
+      Set<String> existing = managedNames(input, kind);
       List<Reference> unmanaged =
           references.stream()
               .filter(found -> found.resource().kind() == kind)
@@ -46,12 +48,12 @@ public record ExternalResourceCheck(ApiContext context) {
       try {
         if (!unmanaged.isEmpty()) {
           var call = AgentEndpoints.LIST_RESOURCES.with(AgentEndpoints.KIND, kind);
-          existing.addAll(context.agents().send(swarmManager(), call).names());
+          existing.addAll(context.agents().send(swarmManager(context), call).names());
         }
         unmanaged.stream()
             .filter(found -> !existing.contains(found.resource().name()))
             .limit(ParseContext.MAX_PROBLEMS)
-            .forEach(found -> problems.add(missing(file, found, existing)));
+            .forEach(found -> problems.add(missing(file.name(), found, existing)));
       } catch (IOException e) {
         unmanaged.stream()
             .limit(ParseContext.MAX_PROBLEMS)
@@ -69,17 +71,17 @@ public record ExternalResourceCheck(ApiContext context) {
   }
 
   /** Returns the resources that the cluster creates itself. They need not exist yet. */
-  private Set<String> managedNames(Kind kind) {
+  private static Set<String> managedNames(DeploymentInput input, Kind kind) {
     Set<String> names = new TreeSet<>();
     switch (kind) {
-      case NETWORK -> context.state().spec().networks().keySet().forEach(n -> names.add(n.value()));
-      case SECRET -> StackRepository.of(context).secrets().forEach(s -> names.add(s.value()));
+      case NETWORK -> input.spec().networks().keySet().forEach(n -> names.add(n.value()));
+      case SECRET -> input.repository().secrets().forEach(s -> names.add(s.value()));
       case CONFIG -> {}
     }
     return names;
   }
 
-  private NodeSpec swarmManager() throws IOException {
+  private static NodeSpec swarmManager(ApiContext context) throws IOException {
     return context
         .lastPass()
         .input()

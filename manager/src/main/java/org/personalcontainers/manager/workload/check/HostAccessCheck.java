@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HostAccess;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.HostAccessKeys;
 import org.personalcontainers.core.json.ProbeResponse;
@@ -18,7 +17,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -26,39 +25,31 @@ import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** Checks the devices and LAN addresses of a stack before it is deployed. */
-public final class HostAccessCheck {
-  private final ApiContext context;
-  private final StackName stack;
-  private final SortedMap<ServiceName, HostAccess> services;
-  private final ClusterSpec spec;
-
-  public HostAccessCheck(ApiContext context, StackName stack, RenderedStack rendered) {
-    this.context = context;
-    this.stack = stack;
-    this.services = HostAccessKeys.of(rendered);
-    this.spec = context.state().spec();
-  }
-
-  private HostAccessPlacement placement() {
-    return new HostAccessPlacement(context.planningInput(context.state()));
-  }
-
-  /** Refuses an address that the cluster already uses. It contacts no agent. */
-  public void requireUnusedAddresses() {
+final class HostAccessCheck implements DeploymentCheck {
+  /** Refuses an address that the cluster already uses. */
+  @Override
+  public List<String> checkRevision(DeploymentInput input) {
+    SortedMap<ServiceName, HostAccess> services = HostAccessKeys.of(input.revision().stack());
     services.forEach((service, access) ->
         access
             .lanAddress()
             .ifPresent(address -> {
-              Optional<String> user = userOf(address, service);
+              Optional<String> user = userOf(input, services, address, service);
               if (user.isPresent()) {
                 throw refusal(
                     service, address + " is already used by " + user.get(), FloatingAddress.REMEDY);
               }
             }));
+    return List.of();
   }
 
-  private Optional<String> userOf(IpAddress address, ServiceName service) {
-    HostAccessPlacement placement = placement();
+  private static Optional<String> userOf(
+      DeploymentInput input,
+      Map<ServiceName, HostAccess> services,
+      IpAddress address,
+      ServiceName service) {
+    HostAccessPlacement placement = new HostAccessPlacement(input.cluster());
+    ClusterSpec spec = input.spec();
     return Stream.of(
             spec.nodes().values().stream()
                 .filter(node -> node.address().equals(address))
@@ -72,9 +63,9 @@ public final class HostAccessCheck {
             usersIn(services, address)
                 .filter(other -> !other.equals(service))
                 .map(other -> "service " + other),
-            context.state().stacks().keySet().stream()
+            input.cluster().stacks().keySet().stream()
                 .filter(other ->
-                    !other.equals(stack)
+                    !other.equals(input.name())
                         && usersIn(placement.desired(other), address).findAny().isPresent())
                 .map(other -> "stack " + other))
         .flatMap(users -> users)
@@ -91,36 +82,40 @@ public final class HostAccessCheck {
    * Refuses an address that no node can serve, or at which another machine answers. A missing
    * device is only a warning, because it may still be in the host from which the stack is imported.
    */
-  public List<String> checkNodes() {
+  @Override
+  public List<String> checkFile(DeploymentInput input, SubmittedFile file) {
     List<String> warnings = new ArrayList<>();
-    services.forEach((service, access) -> {
-      HostAccessPlacement placement = placement();
-      access.lanAddress().ifPresent(address -> checkLan(placement, service, address, warnings));
-      for (HostAccess.Device device : access.devices()) {
-        if (spec.nodes().keySet().stream()
-            .flatMap(node -> placement.status(node).stream())
-            .noneMatch(status -> status.has(device.source()))) {
-          warnings.add(
-              "service %s cannot start until a node has device %s; to list the devices, run: pcctl node show NODE"
-                  .formatted(service, device.source()));
-        } else if (device.source().value().matches("/dev/tty(USB|ACM)\\d+")) {
-          warnings.add(
-              "service %s: %s can be another device after a reboot or on another node; use its name under /dev/serial/by-id"
-                  .formatted(service, device.source()));
-        }
-      }
-    });
+    HostAccessKeys.of(input.revision().stack())
+        .forEach((service, access) -> {
+          HostAccessPlacement placement = new HostAccessPlacement(input.cluster());
+          access
+              .lanAddress()
+              .ifPresent(
+                  address -> warnings.addAll(checkLan(input, file.context(), service, address)));
+          for (HostAccess.Device device : access.devices()) {
+            if (input.spec().nodes().keySet().stream()
+                .flatMap(node -> placement.status(node).stream())
+                .noneMatch(status -> status.has(device.source()))) {
+              warnings.add(
+                  "service %s cannot start until a node has device %s; to list the devices, run: pcctl node show NODE"
+                      .formatted(service, device.source()));
+            } else if (device.source().value().matches("/dev/tty(USB|ACM)\\d+")) {
+              warnings.add(
+                  "service %s: %s can be another device after a reboot or on another node; use its name under /dev/serial/by-id"
+                      .formatted(service, device.source()));
+            }
+          }
+        });
     return warnings;
   }
 
-  private void checkLan(
-      HostAccessPlacement placement,
-      ServiceName service,
-      IpAddress address,
-      List<String> warnings) {
+  private static List<String> checkLan(
+      DeploymentInput input, ApiContext context, ServiceName service, IpAddress address) {
+    HostAccessPlacement placement = new HostAccessPlacement(input.cluster());
+    List<String> warnings = new ArrayList<>();
     List<NodeName> wired = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
-    for (NodeName node : spec.nodes().keySet()) {
+    for (NodeName node : input.spec().nodes().keySet()) {
       if (placement.link(address, node).isPresent()) {
         wired.add(node);
       } else {
@@ -146,9 +141,13 @@ public final class HostAccessCheck {
           "service %s can run only on %s: %s"
               .formatted(service, NameListFormatter.format(wired), String.join("; ", reasons)));
     }
-    if (!mayBeOwn(placement, address)) {
+    if (!mayBeOwn(input, placement, address)) {
       Optional<ProbeResponse.Address> response =
-          wired.stream().flatMap(node -> probe(placement, node, address).stream()).findFirst();
+          wired.stream()
+              .flatMap(node ->
+                  probe(context, placement, input.spec().node(node).orElseThrow(), address)
+                      .stream())
+              .findFirst();
       Optional<String> problem = response.flatMap(ProbeResponse.Address::problem);
       if (problem.isPresent()) {
         throw refusal(service, problem.get(), FloatingAddress.REMEDY);
@@ -157,31 +156,30 @@ public final class HostAccessCheck {
         warnings.add("no node could check that " + address + " is free");
       }
     }
+    return warnings;
   }
 
   /** The stack's own container can answer. One with a named address may have set it itself. */
-  private boolean mayBeOwn(HostAccessPlacement placement, IpAddress address) {
-    return usersIn(placement.desired(stack), address).findAny().isPresent()
-        || (context.state().stacks().get(stack) instanceof DesiredStack.Running
+  private static boolean mayBeOwn(
+      DeploymentInput input, HostAccessPlacement placement, IpAddress address) {
+    return usersIn(placement.desired(input.name()), address).findAny().isPresent()
+        || (input.cluster().stacks().get(input.name()) instanceof DesiredStack.Running
             && placement
                 .macvlanOf(address)
                 .filter(it -> it.addresses().containsValue(address))
                 .isPresent());
   }
 
-  private Optional<ProbeResponse.Address> probe(
-      HostAccessPlacement placement, NodeName node, IpAddress address) {
+  private static Optional<ProbeResponse.Address> probe(
+      ApiContext context, HostAccessPlacement placement, NodeSpec node, IpAddress address) {
     return placement
-        .status(node)
+        .status(node.name())
         .flatMap(status -> status.wiredLanOf(address))
         .map(lan -> new FloatingAddress(address, lan.source(), new TreeSet<>(), false))
         .flatMap(request ->
             context
                 .agents()
-                .trySend(
-                    spec.node(node).orElseThrow(),
-                    AgentEndpoints.CHECK_VIP.call(request),
-                    AgentConnector.TIMEOUT));
+                .trySend(node, AgentEndpoints.CHECK_VIP.call(request), AgentConnector.TIMEOUT));
   }
 
   private static ApiException refusal(ServiceName service, String problem, String remedy) {

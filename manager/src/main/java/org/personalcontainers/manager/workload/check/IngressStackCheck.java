@@ -2,9 +2,13 @@ package org.personalcontainers.manager.workload.check;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeService;
+import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HaproxyRouteParser;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.StackCatalogue;
@@ -15,23 +19,51 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /** Checks a deployment against the ingress stack that the cluster runs. */
-public final class IngressStackCheck {
-  private IngressStackCheck() {}
-
+final class IngressStackCheck implements DeploymentCheck {
   /** Throws if the stack is an ingress stack and the other one is running. */
-  static void checkOnlyIngress(StackName stack, Set<StackName> otherRunning) {
+  @Override
+  public List<String> checkRevision(DeploymentInput input) {
+    StackName stack = input.name();
     for (StackName other : StackCatalogue.INGRESS_STACKS) {
-      if (StackCatalogue.INGRESS_STACKS.contains(stack) && otherRunning.contains(other)) {
+      if (StackCatalogue.INGRESS_STACKS.contains(stack) && input.others().containsKey(other)) {
         throw ApiException.conflict(
             "stack \"%s\" cannot run together with stack \"%s\": both are an ingress on ports 80 and 443"
                 .formatted(stack, other),
             "to switch, first run: pcctl stack stop " + other);
       }
     }
+    return List.of();
   }
 
-  /** Returns a warning for each service of these stacks that HAProxy does not serve. */
-  public static List<String> haproxyWarnings(SortedMap<StackName, RenderedStack> stacks) {
+  @Override
+  public List<String> checkFile(DeploymentInput input, SubmittedFile file) {
+    return Stream.concat(missingIngress(input, file).stream(), haproxyWarnings(input).stream())
+        .toList();
+  }
+
+  /** Only a warning, because the operator may run a different reverse proxy. */
+  private static Optional<String> missingIngress(DeploymentInput input, SubmittedFile file) {
+    boolean hasIngress =
+        StackCatalogue.INGRESS_STACKS.contains(input.name())
+            || StackCatalogue.INGRESS_STACKS.stream()
+                .anyMatch(input.cluster().stacks()::containsKey);
+    return TraefikHostNames.of(file.compose()).stream()
+        .findFirst()
+        .filter(_ -> !hasIngress)
+        .map(host ->
+            host
+                + " is not reachable yet because the ingress (Traefik) is not deployed; to deploy it, run: pcctl stack deploy core");
+  }
+
+  /** Names each service that HAProxy does not serve. Deploying HAProxy affects all stacks. */
+  private static List<String> haproxyWarnings(DeploymentInput input) {
+    SortedMap<StackName, RenderedStack> stacks = new TreeMap<>();
+    if (input.name().equals(StackCatalogue.HAPROXY_STACK)) {
+      stacks.putAll(input.others());
+    } else if (input.cluster().stacks().get(StackCatalogue.HAPROXY_STACK)
+        instanceof DesiredStack.Running) {
+      stacks.put(input.name(), input.revision().stack());
+    }
     List<String> warnings = new ArrayList<>();
     stacks.forEach(
         (name, stack) -> ComposeYaml.services(stack).forEach(it -> check(name, it, warnings)));

@@ -30,13 +30,11 @@ import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiException;
-import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Checks that the cluster's login can protect the routes of a stack. */
-public record LoginCheck(ClusterState state, StackName name) {
+public final class LoginCheck implements DeploymentCheck {
   /** Returns why the cluster cannot serve its login. */
   public static Optional<ApiError> obstacle(ClusterSpec spec, Map<StackName, DesiredStack> stacks) {
     if (stacks.get(StackCatalogue.HAPROXY_STACK) instanceof DesiredStack.Running
@@ -56,8 +54,24 @@ public record LoginCheck(ClusterState state, StackName name) {
         .filter(_ -> spec.ingress().uiHost().isEmpty());
   }
 
+  @Override
+  public List<String> checkRevision(DeploymentInput input) {
+    requireOwnHosts(input.resolved().stack(), input.others());
+    return input
+        .current()
+        .flatMap(before -> removalWarning(before.stack(), input.revision().stack()))
+        .stream()
+        .toList();
+  }
+
+  @Override
+  public List<String> checkFile(DeploymentInput input, SubmittedFile file) {
+    return Stream.concat(validate(input).stream(), joinedNetworks(input, file).stream()).toList();
+  }
+
   /** Returns a warning for each way around the login, and throws if the cluster cannot serve it. */
-  public List<String> validate(StackRevision revision) {
+  private static List<String> validate(DeploymentInput input) {
+    StackRevision revision = input.revision();
     List<ComposeService> services = LoginLabels.services(revision.stack());
     String requested =
         revision.values().find(VariableName.LOGIN).map(VariableValue::reveal).orElse("");
@@ -67,14 +81,14 @@ public record LoginCheck(ClusterState state, StackName name) {
               "--auth cluster protects nothing, because the stack has no route; add one with --domain")
           : List.of();
     }
-    Optional<ApiError> obstacle = obstacle(state.spec(), state.stacks());
+    Optional<ApiError> obstacle = obstacle(input.spec(), input.cluster().stacks());
     if (obstacle.isPresent()) {
       throw new ApiException(obstacle.get());
     }
-    ComposeFile file = revision.renderedServices().file();
+    ComposeFile file = input.rendered();
     List<String> warnings = new ArrayList<>();
     services.forEach(service ->
-        bypasses(file, service)
+        bypasses(input.name(), file, service)
             .forEach(way ->
                 warnings.add(
                     "service %s can be reached without the login %s"
@@ -82,7 +96,7 @@ public record LoginCheck(ClusterState state, StackName name) {
     if (requested.equals(AccessChange.NONE)) {
       warnings.add("the login stays on, because the file has the label " + LoginLabels.LABEL);
     }
-    if (state.spec().ingress().ui() == IngressSpec.Ui.INTERNAL
+    if (input.spec().ingress().ui() == IngressSpec.Ui.INTERNAL
         && !TraefikHostNames.publicNames(file).isEmpty()) {
       warnings.add(
           "users can log in only where they reach the internal entry point, because ingress.ui is internal");
@@ -90,7 +104,7 @@ public record LoginCheck(ClusterState state, StackName name) {
     return warnings;
   }
 
-  private List<String> bypasses(ComposeFile file, ComposeService service) {
+  private static List<String> bypasses(StackName name, ComposeFile file, ComposeService service) {
     List<String> ways = new ArrayList<>();
     SortedMap<String, String> labels = service.metadata().deployLabels();
     LoginLabels.route(name, labels)
@@ -121,19 +135,16 @@ public record LoginCheck(ClusterState state, StackName name) {
   }
 
   /** Returns a warning for each network of a protected stack that the revision joins. */
-  public List<String> joinedNetworks(
-      List<ExternalReferences.Reference> externals, StackRepository repository) {
-    return externals.stream()
+  private static List<String> joinedNetworks(DeploymentInput input, SubmittedFile file) {
+    return ExternalReferences.of(file.compose()).stream()
         .map(ExternalReferences.Reference::resource)
         .filter(it -> it.kind() == ExternalResource.Kind.NETWORK)
         .flatMap(network ->
             ComposePrivileges.providerOf(network.name())
                 .filter(other ->
-                    state.stacks().get(other) instanceof DesiredStack.Running run
-                        && repository
-                            .rendered(other, run.content())
-                            .filter(LoginLabels::isUsed)
-                            .isPresent())
+                    Optional.ofNullable(input.others().get(other))
+                        .filter(LoginLabels::isUsed)
+                        .isPresent())
                 .map(other ->
                     "on network %s, this stack can reach stack %s without its login"
                         .formatted(network.name(), other))
@@ -142,7 +153,7 @@ public record LoginCheck(ClusterState state, StackName name) {
   }
 
   /** Returns a warning if a service loses the login, which a rollback can cause too. */
-  public static Optional<String> removalWarning(RenderedStack before, RenderedStack next) {
+  private static Optional<String> removalWarning(RenderedStack before, RenderedStack next) {
     List<String> hosts = LoginLabels.hosts(before);
     return hosts.stream()
         .filter(host -> !LoginLabels.hosts(next).contains(host) && serves(next, host))
@@ -151,7 +162,7 @@ public record LoginCheck(ClusterState state, StackName name) {
   }
 
   /** A browser sends the cookie of a host to every app on it. */
-  static void requireOwnHosts(RenderedStack stack, Map<StackName, RenderedStack> others) {
+  private static void requireOwnHosts(RenderedStack stack, Map<StackName, RenderedStack> others) {
     List<String> own = LoginLabels.hosts(stack);
     for (var other : others.entrySet()) {
       Optional<String> shared =

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.function.Supplier;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.StackCatalogue;
@@ -15,28 +13,26 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Rejects a port for all nodes that the ingress or another running stack publishes. */
-public final class PublishedPortCheck {
-  private PublishedPortCheck() {}
-
+final class PublishedPortCheck implements DeploymentCheck {
   /**
    * Allows the ports that the stack has already, and those in host mode, which need only be free on
    * the service's node.
    */
-  public static void validate(
-      List<ServicePort> ports,
-      Optional<StackRevision> current,
-      Supplier<SortedMap<StackName, RenderedStack>> others) {
+  @Override
+  public List<String> checkFile(DeploymentInput input, SubmittedFile file) {
+    Optional<StackRevision> current = input.current();
     List<ServicePort> added =
-        ports.stream()
+        file.compose().services().values().stream()
+            .flatMap(service -> service.resources().ports().stream())
             .filter(port -> port.mode() == ServicePort.Mode.INGRESS && port.published().isPresent())
             .filter(port -> current.filter(revision -> publishes(revision.stack(), port)).isEmpty())
             .toList();
     if (added.isEmpty()) {
-      return;
+      return List.of();
     }
     List<String> problems = new ArrayList<>();
-    others
-        .get()
+    input
+        .others()
         .forEach((other, rendered) -> {
           List<ServicePort> used = ports(rendered);
           added.stream()
@@ -48,6 +44,7 @@ public final class PublishedPortCheck {
           problems,
           "to serve a web app over HTTPS instead of its port, add --domain HOST; otherwise, publish another port");
     }
+    return List.of();
   }
 
   private static String describe(ServicePort port, StackName other) {

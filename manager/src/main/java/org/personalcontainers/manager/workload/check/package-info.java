@@ -1,2 +1,2 @@
-/** Checks a new revision against the cluster and the other stacks. */
+/** The deployment checks, which compare a revision with the cluster and the other stacks. */
 package org.personalcontainers.manager.workload.check;

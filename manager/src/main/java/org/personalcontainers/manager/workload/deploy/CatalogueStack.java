@@ -27,6 +27,7 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /**
  * The settings of a catalogue stack in this cluster.
@@ -131,7 +132,7 @@ public record CatalogueStack(
   }
 
   private Optional<StackRevision> current() {
-    return new StackUpdater(context, name).currentRevision();
+    return new StackStateLookup(context, name).currentRevision();
   }
 
   /** Returns what a deployment uses for the settings that the request omits. */

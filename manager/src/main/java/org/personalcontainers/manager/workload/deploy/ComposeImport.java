@@ -30,7 +30,7 @@ import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Prop
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.MountStorageView;
 import org.personalcontainers.manager.workload.stack.StackData;
@@ -100,33 +100,33 @@ public record ComposeImport(ApiContext context, StackName name) {
       throws InterruptedException {
     context.lastPass();
     PendingImport attempt = required(request);
-    StackUpdater updater = new StackUpdater(context, name);
+    StackStateLookup lookup = new StackStateLookup(context, name);
     // A dry run does not take over an interrupted import.
     if (!request.isDryRun() || context.state().pendingImport(name).isEmpty()) {
       requireAvailable(context.state(), name, attempt);
     }
-    if (updater.lookup().observed().isPresent()
-        || context.state().spec().stacks().containsKey(name)) {
+    if (lookup.observed().isPresent() || context.state().spec().stacks().containsKey(name)) {
       throw exists(name);
     }
-    return updater.deploy(
-        file,
-        Optional.empty(),
-        false,
-        revision -> {
-          requireNoData(updater, revision, exists);
-          requireHostPaths(revision);
-        },
-        request);
+    return new StackDeployer(context, name)
+        .deploy(
+            file,
+            Optional.empty(),
+            false,
+            revision -> {
+              requireNoData(lookup, revision, exists);
+              requireHostPaths(revision);
+            },
+            request);
   }
 
   /** The copy would replace the data that a removed stack has left. */
   private void requireNoData(
-      StackUpdater updater, StackRevision revision, Predicate<DataLocation.Shared> exists) {
+      StackStateLookup lookup, StackRevision revision, Predicate<DataLocation.Shared> exists) {
     ClusterState state = context.state();
     StackData data = new StackData(state, StackRepository.of(context));
     List<String> begun =
-        updater.currentRevision().stream()
+        lookup.currentRevision().stream()
             .flatMap(it -> NamedVolumes.mounts(it.stack(), name).stream())
             .filter(mount -> isOwn(state.spec(), name, mount))
             .map(VolumeMount::volume)
@@ -242,7 +242,7 @@ public record ComposeImport(ApiContext context, StackName name) {
     return context
         .state()
         .pendingImport(name)
-        .flatMap(_ -> new StackUpdater(context, name).currentRevision())
+        .flatMap(_ -> new StackStateLookup(context, name).currentRevision())
         .stream()
         .flatMap(revision -> revision.renderedServices().images().values().stream())
         .flatMap(image -> ImageReference.parse(image).stream())

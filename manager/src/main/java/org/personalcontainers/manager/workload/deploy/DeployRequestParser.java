@@ -6,14 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.workload.BindMapping;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
-import org.personalcontainers.core.cert.CertificateDomain;
-import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.DesiredStack;
@@ -21,7 +18,6 @@ import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StackSetting;
@@ -30,7 +26,6 @@ import org.personalcontainers.core.compose.VariableName;
 import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.ImageVolumes;
 import org.personalcontainers.core.compose.yaml.ImportedImages;
 import org.personalcontainers.core.compose.yaml.IpvsFallback;
@@ -54,10 +49,9 @@ import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
 import org.personalcontainers.manager.store.encryption.StoreEncryption;
-import org.personalcontainers.manager.workload.check.FixedAddressCheck;
 import org.personalcontainers.manager.workload.check.LoginCheck;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.stack.LocalBindPlan;
 import org.personalcontainers.manager.workload.stack.MountStorageView;
@@ -111,20 +105,21 @@ public record DeployRequestParser(
   /**
    * A valid, deployable stack revision.
    *
-   * @param hostNames the host names that it serves over HTTPS
-   * @param ports as the file has them, before any fallback
+   * @param compose the file as its author wrote it
    * @param files the documents that must be stored before the revision
    * @param generated the passwords that were generated for this revision
    */
   public record Parsed(
       StackRevision revision,
       List<String> warnings,
-      SortedSet<CertificateDomain> hostNames,
-      List<ExternalReferences.Reference> externals,
-      List<ServicePort> ports,
+      ComposeFile compose,
       List<BindMapping> mounts,
       Map<DocumentName, String> files,
       SortedMap<VariableName, String> generated) {
+    Parsed with(StackRevision next, List<String> allWarnings) {
+      return new Parsed(next, allWarnings, compose, mounts, files, generated);
+    }
+
     @Override
     public String toString() {
       return "Parsed[" + revision + "]";
@@ -162,7 +157,7 @@ public record DeployRequestParser(
       case ComposeParseResult.Invalid(List<FileProblem> problems) ->
           throw ApiException.invalidStack(problems);
       case ComposeParseResult.Parsed(ComposeFile file, List<FileProblem> warnings) -> {
-        new FixedAddressCheck(spec, placement.input()).validate(request.text(), file);
+        new FixedAddressValidator(spec, placement.input()).validate(request.text(), file);
         List<String> unencrypted = new ArrayList<>();
         List<NodeName> withoutIpsec = nodesWhere(MachineStatus::ipsec, Optional.of(false));
         IpvsFallback.Result routed =
@@ -196,9 +191,7 @@ public record DeployRequestParser(
                     passwords.warnings())
                 .flatMap(List::stream)
                 .toList(),
-            TraefikHostNames.of(file),
-            ExternalReferences.of(file),
-            ports(file),
+            file,
             binds.mappings(placed.file()),
             largeFiles,
             passwords.generated());
@@ -249,12 +242,6 @@ public record DeployRequestParser(
         ? NetworkAttachments.withPoolNetwork(
             file, new IngressNetworkAssignments(repository).choose(name, stacks))
         : file;
-  }
-
-  private static List<ServicePort> ports(ComposeFile file) {
-    return file.services().values().stream()
-        .flatMap(service -> service.resources().ports().stream())
-        .toList();
   }
 
   /** The fallback for IPVS can publish a service's ports in host mode. */

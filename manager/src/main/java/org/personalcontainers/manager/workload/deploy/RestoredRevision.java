@@ -12,9 +12,10 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.Attribution;
 import org.personalcontainers.manager.store.DocumentName;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /**
@@ -35,7 +36,7 @@ record RestoredRevision(
    * lack of a file.
    */
   static RestoredRevision of(ApiContext context, StackName name, StackRevision target) {
-    Optional<StackRevision> current = new StackUpdater(context, name).effectiveRevision();
+    Optional<StackRevision> current = new StackStateLookup(context, name).effectiveRevision();
     StackRevision stored = withKeptVolumesOf(target.withLoginOf(current), current);
     ClusterState state = context.state();
     SpecStackSettings settings =

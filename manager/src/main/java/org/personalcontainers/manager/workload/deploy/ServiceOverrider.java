@@ -23,6 +23,7 @@ import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /**
  * Deploys a new revision of a stack that differs from the running one only in the replicas, the
@@ -175,7 +176,7 @@ public record ServiceOverrider(ApiContext context, StackName name) {
 
   /** Returns the number of the revision that the next change is based on. */
   public Optional<Integer> effectiveNumber() {
-    return new StackUpdater(context, name).effectiveRevision().map(StackRevision::number);
+    return new StackStateLookup(context, name).effectiveRevision().map(StackRevision::number);
   }
 
   /** Returns a copy of the running revision with the next number. */
@@ -183,9 +184,9 @@ public record ServiceOverrider(ApiContext context, StackName name) {
     context.lastPass();
     // Read first, so that any concurrent deployment is detected at commit time.
     int number = StackRepository.of(context).nextNumber(name);
-    StackUpdater updater = new StackUpdater(context, name);
-    StackRevision revision = updater.effectiveRevision().orElseThrow(updater::notManaged);
-    if (updater.lookup().running().isEmpty()) {
+    StackStateLookup lookup = new StackStateLookup(context, name);
+    StackRevision revision = lookup.effectiveRevision().orElseThrow(lookup::notManaged);
+    if (lookup.running().isEmpty()) {
       throw ApiException.conflict(
           "stack \"" + name + "\" is stopped", "to start it, run: pcctl stack start " + name);
     }
@@ -196,7 +197,7 @@ public record ServiceOverrider(ApiContext context, StackName name) {
       StackRevision revision, List<String> warnings, RequestContext request)
       throws InterruptedException {
     StackRevisionRetention.of(context, context.state(), name).checkQuota(revision);
-    return new StackUpdater(context, name).submit(revision, warnings, request);
+    return new StackDeployer(context, name).redeploy(revision, Map.of(), warnings, request);
   }
 
   /** Also accepts swarm's name for the service, STACK_SERVICE. */

@@ -24,6 +24,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackFileRepository;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /**
  * A deployment that uploads no files and must not overwrite a concurrent one.
@@ -40,18 +41,18 @@ public record StackEdit(
   static StackEdit begin(ApiContext context, StackName name, Optional<Integer> baseRevision) {
     StackRepository repository = StackRepository.of(context);
     int number = repository.nextNumber(name);
-    StackUpdater updater = new StackUpdater(context, name);
-    Optional<StackRevision> current = updater.currentRevision();
+    StackStateLookup lookup = new StackStateLookup(context, name);
+    Optional<StackRevision> current = lookup.currentRevision();
     if (baseRevision.isEmpty()) {
-      if (updater.lookup().currentContent().isPresent()
-          || updater.lookup().observed().filter(found -> !found.isManaged()).isPresent()) {
+      if (lookup.currentContent().isPresent()
+          || lookup.observed().filter(found -> !found.isManaged()).isPresent()) {
         throw ApiException.conflict(
             "stack \"" + name + "\" already exists", "choose another name, or edit that stack");
       }
       return new StackEdit(repository, name, Optional.empty(), number);
     }
     Optional<StackRevision> base =
-        Stream.concat(current.stream(), updater.stillRunning().stream())
+        Stream.concat(current.stream(), lookup.stillRunning().stream())
             .filter(revision -> revision.number() == baseRevision.get())
             .findFirst();
     if (base.isEmpty()) {

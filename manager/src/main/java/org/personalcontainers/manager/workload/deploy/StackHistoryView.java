@@ -33,6 +33,7 @@ import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /** Builds the API representation of the revisions of one stack. */
 public record StackHistoryView(ApiContext context, StackName name) {
@@ -50,13 +51,13 @@ public record StackHistoryView(ApiContext context, StackName name) {
   /** Returns the requested revision, or else the one that runs. */
   public StackDetails details(RequestContext request) {
     Map<Integer, Status> statuses = statuses();
-    StackUpdater updater = new StackUpdater(context, name);
+    StackStateLookup lookup = new StackStateLookup(context, name);
     StackRevision revision =
         request
             .query(ApiParameters.STACK_REVISION)
-            .map(updater::revision)
-            .or(updater::effectiveRevision)
-            .orElseThrow(updater::notManaged);
+            .map(lookup::revision)
+            .or(lookup::effectiveRevision)
+            .orElseThrow(lookup::notManaged);
     SortedMap<VariableName, String> settings = settings(revision, request.caller().role());
     SortedMap<VariableName, VariableValue> masked =
         new TreeMap<>(VariableValues.builtIn(name).byName());
@@ -80,19 +81,19 @@ public record StackHistoryView(ApiContext context, StackName name) {
 
   /** Returns the status of the current revision, and of the running one if it is another. */
   private Map<Integer, Status> statuses() {
-    StackUpdater updater = new StackUpdater(context, name);
+    StackStateLookup lookup = new StackStateLookup(context, name);
     StackList.State state =
         StackListBuilder.of(context, context.snapshot())
             .of(name)
             .map(StackList.Stack::state)
             .orElse(StackList.State.UNKNOWN);
-    StackRevision current = updater.currentRevision().orElseThrow(updater::notManaged);
+    StackRevision current = lookup.currentRevision().orElseThrow(lookup::notManaged);
     Map<Integer, Status> statuses = new TreeMap<>();
     boolean isRestored =
         state == StackList.State.ROLLED_BACK
-            && updater.lookup().running().flatMap(DesiredStack.Running::rollback).isPresent();
+            && lookup.running().flatMap(DesiredStack.Running::rollback).isPresent();
     statuses.put(current.number(), isRestored ? Status.RUNNING : status(state));
-    updater.stillRunning().ifPresent(running -> statuses.put(running.number(), Status.RUNNING));
+    lookup.stillRunning().ifPresent(running -> statuses.put(running.number(), Status.RUNNING));
     return statuses;
   }
 
@@ -150,15 +151,12 @@ public record StackHistoryView(ApiContext context, StackName name) {
 
   /** Before the first deployment, returns only the settings from cluster.yml. */
   public StackSource source() {
-    StackUpdater updater = new StackUpdater(context, name);
+    StackStateLookup lookup = new StackStateLookup(context, name);
     Optional<StackRevision> revision =
-        updater
-            .lookup()
-            .currentContent()
-            .flatMap(content -> StackRepository.of(context).find(name, content));
+        lookup.currentContent().flatMap(content -> StackRepository.of(context).find(name, content));
     VariableValues settings =
         VariableValues.merge(
-            updater.specSettings().values(),
+            SpecStackSettings.of(context.state().spec(), name).values(),
             masked(revision),
             VariableValues.builtIn(name),
             SpecStackSettings.defaults(context.state().spec(), name));

@@ -40,17 +40,18 @@ import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.store.history.BlockStoreEditor;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
-import org.personalcontainers.manager.workload.check.HostAccessCheck;
-import org.personalcontainers.manager.workload.check.LoginCheck;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
+import org.personalcontainers.manager.workload.check.DeploymentChecks;
+import org.personalcontainers.manager.workload.check.DeploymentInput;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 
 /**
@@ -85,7 +86,7 @@ public record StackImport(
         manifest
             .revision()
             .flatMap(number -> saved.find(original, number))
-            .map(it -> it.withLoginOf(new StackUpdater(context, name).currentRevision()))
+            .map(it -> it.withLoginOf(new StackStateLookup(context, name).currentRevision()))
             .orElseThrow(() ->
                 ApiException.unprocessable(
                     "the backup has only files, and no stack",
@@ -104,7 +105,7 @@ public record StackImport(
     ClusterState state = context.state();
     SpecStackSettings settings = SpecStackSettings.of(state.spec(), name);
     SortedMap<VariableName, VariableValue> values = ownValues(stored, settings);
-    StackUpdater updater = new StackUpdater(context, name);
+    StackStateLookup lookup = new StackStateLookup(context, name);
     StackRepository repository = with(context, secrets);
     DeployRequestParser.Parsed parsed =
         new DeployRequestParser(
@@ -114,9 +115,9 @@ public record StackImport(
                     .withVariables(
                         state.spec(), state.stacks(), name, text, new VariableValues(values))
                     .withSharedOf(stored.specSettings()),
-                updater.currentRevision(),
+                lookup.currentRevision(),
                 placement(context, name, manifest, stored),
-                stored.imageDetailsWithVolumesOf(updater.effectiveRevision()))
+                stored.imageDetailsWithVolumesOf(lookup.effectiveRevision()))
             .parse(
                 new DeployStackRequest(stored.file(), text, values, stored.app() && !isCopy),
                 state.spec(),
@@ -133,12 +134,8 @@ public record StackImport(
         StackAuthorizer.asOwner(name, state, repository, context.planningInput(state))
             .checkRestore(name, revision, stored, !isCopy && hasSameOwner(name, saved, repository));
     StackRevisionRetention.of(context, state, name).checkQuota(revision);
-    new HostAccessCheck(context, name, revision.stack()).requireUnusedAddresses();
-    updater.resolveSecrets(repository, revision);
-    updater
-        .currentRevision()
-        .flatMap(before -> LoginCheck.removalWarning(before.stack(), revision.stack()))
-        .ifPresent(warnings::add);
+    warnings.addAll(
+        DeploymentChecks.checkRevision(DeploymentInput.of(context, repository, name, revision)));
     return new StackImport(context, authorized, parsed.files(), secrets, warnings);
   }
 
@@ -223,7 +220,7 @@ public record StackImport(
           state.spec().authenticatesWith(secret)
               || state.stacks().keySet().stream()
                   .filter(other -> !other.equals(name))
-                  .flatMap(other -> new StackUpdater(context, other).currentRevision().stream())
+                  .flatMap(other -> new StackStateLookup(context, other).currentRevision().stream())
                   .anyMatch(other -> other.secretUses().references().containsKey(secret));
       if (current.filter(it -> !it.owner().equals(old.owner()) && isShared).isPresent()) {
         throw ApiException.conflict(
@@ -304,9 +301,10 @@ public record StackImport(
   public Proposal.Accepted propose(ClusterState state, DesiredStack.PartialData partial) {
     StackName name = name();
     StackRevision revision = revision();
-    StackUpdater updater = new StackUpdater(context, name);
+    StackStateLookup lookup = new StackStateLookup(context, name);
     StackRepository repository = with(context, secrets);
-    RenderedStack rendered = updater.resolveSecrets(repository, revision).stack();
+    RenderedStack rendered =
+        DeploymentChecks.requireRunnable(context, repository, name, revision).stack();
     if (repository.nextNumber(name) != revision.number()) {
       throw ApiException.conflict("stack \"" + name + "\" was changed concurrently", "try again");
     }
@@ -317,8 +315,7 @@ public record StackImport(
         new DesiredStack.Stopped(
             rendered.content(), revision.specSettings().content(), Optional.of(partial));
     Proposal.Accepted change =
-        new Proposal.Accepted(
-            state.withStacks(updater.lookup().with(state.stacks(), stopped)), writes);
+        new Proposal.Accepted(state.withStacks(lookup.with(state.stacks(), stopped)), writes);
     return NamedVolumes.blockGroups(rendered, name).isEmpty()
         ? change
         : BlockStoreEditor.add(change, context.history(), revision.at(), revision.by())
@@ -331,7 +328,7 @@ public record StackImport(
    */
   public static boolean staysStopped(ApiContext context, StackName name) {
     return context.state().spec().isPaused()
-        && new StackUpdater(context, name)
+        && new StackStateLookup(context, name)
             .currentRevision()
             .map(revision -> revision.renderedServices().file())
             .filter(StackImport::hasLanAddressOrShare)
@@ -347,16 +344,17 @@ public record StackImport(
 
   /** Returns the state in which the restored stack runs. It is never rolled back automatically. */
   public static ClusterState started(ApiContext context, ClusterState state, StackName name) {
-    StackUpdater updater = new StackUpdater(context, name);
-    StackRevision current = updater.currentRevision().orElseThrow(updater::notManaged);
+    StackStateLookup lookup = new StackStateLookup(context, name);
+    StackRevision current = lookup.currentRevision().orElseThrow(lookup::notManaged);
     DesiredStack running =
-        updater
-            .lookup()
-            .desired(updater.resolveSecrets(StackRepository.of(context), current))
+        lookup
+            .desired(
+                DeploymentChecks.requireRunnable(
+                    context, StackRepository.of(context), name, current))
             .withSettings(current.specSettings().content())
             .withLastGoodRevision(Optional.of(current.number()))
             .withGate(HealthGate.pending(Optional.empty()));
-    return state.withStacks(updater.lookup().with(state.stacks(), running));
+    return state.withStacks(lookup.with(state.stacks(), running));
   }
 
   @Override

@@ -7,28 +7,36 @@ import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
+import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
+import org.personalcontainers.manager.workload.check.DeploymentChecks;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
 import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
+import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /**
  * Stops and starts one stack. A start adds a revision only if variables changed or volumes moved.
  */
-public record StackStartStop(ApiContext context, StackUpdater updater) {
+public record StackStartStop(ApiContext context, StackName name, StackStateLookup lookup) {
   private static final String FAILED_DEPLOY_WARNING =
       "the last deployment failed, so starting the stack again will use the revision that is"
           + " running now";
 
+  public StackStartStop(ApiContext context, StackName name) {
+    this(context, name, new StackStateLookup(context, name));
+  }
+
   public DeployStackResult stop(RequestContext apiRequest) throws InterruptedException {
     context.lastPass();
-    return switch (updater.lookup().desired().orElseThrow(updater::notManaged)) {
-      case DesiredStack.Removed removed -> throw updater.notManaged();
+    return switch (lookup.desired().orElseThrow(lookup::notManaged)) {
+      case DesiredStack.Removed removed -> throw lookup.notManaged();
       case DesiredStack.Stopped stopped -> result(Outcome.UNCHANGED, stopped.content(), List.of());
       case DesiredStack.Running run -> stopRunning(run, apiRequest);
     };
@@ -40,15 +48,15 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
    */
   private DeployStackResult stopRunning(DesiredStack.Running run, RequestContext apiRequest)
       throws InterruptedException {
-    ImageVolumeCheck.of(context, updater.name(), updater.effectiveRevision()).requireNoData();
-    Optional<DesiredStack.Stopped> lastGood = updater.stillRunning().flatMap(this::stoppedAt);
+    ImageVolumeCheck.of(context, name, lookup.effectiveRevision()).requireNoData();
+    Optional<DesiredStack.Stopped> lastGood = lookup.stillRunning().flatMap(this::stoppedAt);
     DesiredStack.Stopped stopped =
         lastGood.orElseGet(() -> new DesiredStack.Stopped(run.content(), run.settings()));
     DeployStackResult change =
         setDesired(
             stopped,
             stopped.content(),
-            updater.lookup().allServices(DeployStackResult.Kind.STOP),
+            lookup.allServices(DeployStackResult.Kind.STOP),
             apiRequest);
     return new DeployStackResult(
         change.stack(),
@@ -60,58 +68,59 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
 
   private Optional<DesiredStack.Stopped> stoppedAt(StackRevision revision) {
     return StackRepository.of(context)
-        .resolveSecrets(updater.name(), revision)
+        .resolveSecrets(name, revision)
         .map(resolved -> resolved.stack().content())
         .map(content -> new DesiredStack.Stopped(content, revision.specSettings().content()));
   }
 
   public DeployStackResult start(RequestContext apiRequest) throws InterruptedException {
     context.lastPass();
-    return switch (updater.lookup().desired().orElseThrow(updater::notManaged)) {
-      case DesiredStack.Removed removed -> throw updater.notManaged();
+    return switch (lookup.desired().orElseThrow(lookup::notManaged)) {
+      case DesiredStack.Removed removed -> throw lookup.notManaged();
       case DesiredStack.Running run ->
           new DeployStackResult(
-              updater.name(), Outcome.UNCHANGED, run.content(), List.of(), scaledToZeroWarnings());
+              name, Outcome.UNCHANGED, run.content(), List.of(), scaledToZeroWarnings());
       case DesiredStack.Stopped stopped -> startStopped(stopped, apiRequest);
     };
   }
 
   private DeployStackResult startStopped(DesiredStack.Stopped stopped, RequestContext apiRequest)
       throws InterruptedException {
-    int next = StackRepository.of(context).nextNumber(updater.name());
-    new StackData(context.state(), StackRepository.of(context)).requireCompleteData(updater.name());
+    int next = StackRepository.of(context).nextNumber(name);
+    new StackData(context.state(), StackRepository.of(context)).requireCompleteData(name);
     StackRevision stored = revision(StackRepository.of(context), stopped.content());
-    RestoredRevision restored = RestoredRevision.of(context, updater.name(), stored);
+    RestoredRevision restored = RestoredRevision.of(context, name, stored);
     if (restored.isRendered()) {
       StackRevision revision =
           restored
               .revision()
               .redeployed(next, stored.position(), context.clock().instant(), apiRequest.actor())
               .withCause("start");
-      return updater.submit(revision, restored.files(), List.of(), apiRequest);
+      return new StackDeployer(context, name)
+          .redeploy(revision, restored.files(), List.of(), apiRequest);
     }
     DesiredStack.Running run = desiredAfterStart(stopped, stored, apiRequest);
-    DeployStackResult change =
-        setDesired(run, stopped.content(), updater.lookup().changes(run), apiRequest);
+    DeployStackResult change = setDesired(run, stopped.content(), lookup.changes(run), apiRequest);
     return new DeployStackResult(
         change.stack(), change.outcome(), change.content(), change.services(), restored.warnings());
   }
 
   private List<String> scaledToZeroWarnings() {
-    return updater.lookup().observed().stream()
+    return lookup.observed().stream()
         .flatMap(stack -> stack.services().entrySet().stream())
         .filter(service -> service.getValue().replicas().equals(Optional.of(0)))
         .map(service ->
             "service %1$s is scaled to 0; to start it, run: pcctl stack scale %2$s %1$s=1"
-                .formatted(service.getKey(), updater.name()))
+                .formatted(service.getKey(), name))
         .toList();
   }
 
   private DesiredStack.Running desiredAfterStart(
       DesiredStack.Stopped stopped, StackRevision revision, RequestContext apiRequest) {
-    return updater
-        .lookup()
-        .desired(updater.validate(revision, apiRequest))
+    StackAuthorizer.of(context, apiRequest).checkRevision(name, revision);
+    return lookup
+        .desired(
+            DeploymentChecks.requireRunnable(context, StackRepository.of(context), name, revision))
         .withSettings(stopped.settings())
         .withLastGoodRevision(Optional.of(revision.number()))
         .withGate(HealthGate.pending(Optional.empty()));
@@ -119,16 +128,16 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
 
   private StackRevision revision(StackRepository stackRepository, ContentHash content) {
     return stackRepository
-        .find(updater.name(), content)
+        .find(name, content)
         .orElseThrow(() ->
             ApiException.conflict(
-                "this manager cannot read the stored revision of stack \"" + updater.name() + "\"",
-                "to deploy it again, run: pcctl stack deploy FILE --name " + updater.name()));
+                "this manager cannot read the stored revision of stack \"" + name + "\"",
+                "to deploy it again, run: pcctl stack deploy FILE --name " + name));
   }
 
   private DeployStackResult result(
       Outcome outcome, ContentHash content, List<DeployStackResult.Service> services) {
-    return new DeployStackResult(updater.name(), outcome, content, services, List.of());
+    return new DeployStackResult(name, outcome, content, services, List.of());
   }
 
   private DeployStackResult setDesired(
@@ -140,18 +149,18 @@ public record StackStartStop(ApiContext context, StackUpdater updater) {
     if (apiRequest.isDryRun()) {
       return result(Outcome.DRY_RUN, content, services);
     }
-    var previous = updater.lookup().desired();
+    var previous = lookup.desired();
     context.changeReadingStore(state -> {
       if (desired instanceof DesiredStack.Running run) {
-        new VolumeLocationCheck(state, StackRepository.of(context), updater.name())
-            .checkUnclaimed(run.blockVolumeGroups());
+        VolumeLocationCheck.checkUnclaimed(state.stacks(), name, run.blockVolumeGroups());
       }
-      return previous.equals(updater.lookup().desired())
-          ? updater.withBlockStore(
-              new Proposal.Accepted(
-                  state.withStacks(updater.lookup().with(state.stacks(), desired)), List.of()),
-              apiRequest)
-          : new Proposal.Rejected("stack \"" + updater.name() + "\" was changed concurrently");
+      return previous.equals(lookup.desired())
+          ? new DeploymentWriter(context, name)
+              .withBlockStore(
+                  new Proposal.Accepted(
+                      state.withStacks(lookup.with(state.stacks(), desired)), List.of()),
+                  apiRequest)
+          : new Proposal.Rejected("stack \"" + name + "\" was changed concurrently");
     });
     return result(Outcome.CHANGED, content, services);
   }

@@ -32,8 +32,8 @@ import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.workload.check.VolumeLocationCheck;
-import org.personalcontainers.manager.workload.check.VolumePlacement;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
+import org.personalcontainers.manager.workload.placement.VolumePlacement;
 import org.personalcontainers.manager.workload.stack.AuthorizedRevision;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
@@ -159,11 +159,8 @@ public record VolumeRelocation(
   }
 
   private DesiredStack desired(StackRepository repository, StackRevision revision) {
-    SecretReferences.Resolved resolved =
-        repository
-            .resolveSecrets(name, revision)
-            .map(new VolumeLocationCheck(state, repository, name)::validate)
-            .orElseThrow();
+    SecretReferences.Resolved resolved = repository.resolveSecrets(name, revision).orElseThrow();
+    VolumeLocationCheck.validate(state.stacks(), repository, name, resolved.stack());
     Optional<ContentHash> settings = revision.specSettings().content();
     return state.stacks().get(name) instanceof DesiredStack.Running
         ? StackStateLookup.desired(name, resolved, observed(name))

@@ -11,10 +11,10 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.transport.agent.MountedPath;
 
 /** Finds the mount of a running or stopped stack that contains a path such as web:/data/a.txt. */
@@ -24,7 +24,7 @@ record StackMounts(StackData data, StackName stack, StackRevision revision) {
 
   static StackMounts of(ApiContext context, StackName stack) {
     StackRevision revision =
-        new StackUpdater(context, stack)
+        new StackStateLookup(context, stack)
             .effectiveRevision()
             .orElseThrow(() ->
                 ApiException.notFound(

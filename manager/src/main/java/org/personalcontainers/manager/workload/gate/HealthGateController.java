@@ -35,11 +35,12 @@ import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Prop
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentWrite;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.check.DeploymentChecks;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackListBuilder;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 import org.personalcontainers.transport.http.HttpProbe;
 
@@ -302,14 +303,13 @@ public final class HealthGateController {
       // A secret that the fallback names can have another owner by now.
       StackAuthorizer.asOwner(name, state, repository, context.planningInput(state))
           .checkRevision(name, fallback);
-      StackUpdater updater = new StackUpdater(context, name);
+      StackStateLookup lookup = new StackStateLookup(context, name);
       HealthGate.Rollback rollback =
           new HealthGate.Rollback(
               deployment.content(), failed.number(), fallback.number(), problems);
       DesiredStack.Running restored =
-          updater
-              .lookup()
-              .desired(updater.resolveSecrets(repository, fallback))
+          lookup
+              .desired(DeploymentChecks.requireRunnable(context, repository, name, fallback))
               .withSettings(fallback.specSettings().content())
               .withLastGoodRevision(gate().fallback())
               .withGate(HealthGate.restoring(rollback));

@@ -169,6 +169,7 @@ public record StackAuthorizer(
   /** Checks a revision before it is stored or started, whoever deploys it. */
   public AuthorizedRevision checkRevision(StackName name, StackRevision revision) {
     checkAccess(name);
+    stacks.requireSecrets(revision);
     // In a dry run, a deployer has not claimed the name yet.
     Optional<UserName> owner = isAdmin() ? owners.of(name) : caller.user();
     Optional<StackRevision> current = current(name);

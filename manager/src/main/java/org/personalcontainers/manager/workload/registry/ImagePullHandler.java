@@ -16,7 +16,8 @@ import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Prop
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentWrite;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.deploy.BackupBeforeUpdate;
+import org.personalcontainers.manager.workload.deploy.DeploymentWriter;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Continues an update when the nodes have its images. After a failure, nothing has changed. */
@@ -73,14 +74,14 @@ public record ImagePullHandler(ApiContext context) implements OperationHandler<P
         state
             .withFinished(done, Operation.State.SUCCEEDED, DONE, context.clock().instant())
             .withStarted(
-                new StackUpdater(context, task.stack()).backupOfPending(),
+                new BackupBeforeUpdate(context, task.stack()).taskOfPending(),
                 done.requestedBy(),
                 context.clock().instant()));
   }
 
   private Proposal deploy(RunningOperation running, PullImages task, ClusterState state) {
     Proposal deployment =
-        new StackUpdater(context, task.stack())
+        new DeploymentWriter(context, task.stack())
             .deployPending(
                 running.finished(state, Operation.State.SUCCEEDED, DONE),
                 running.operation().requestedBy());

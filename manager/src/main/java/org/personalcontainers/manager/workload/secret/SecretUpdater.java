@@ -31,7 +31,7 @@ import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.secret.SecretRecord;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.store.secret.SecretRepository.StoredSecret;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.check.StackSizeCheck;
 import org.personalcontainers.manager.workload.image.ImageVolumeCheck;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.stack.StackRepository;
@@ -75,7 +75,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
     checkQuota(stored, record);
     SecretRollout preview = SecretRollout.of(context, context.state(), name, record);
     for (var stack : preview.redeployed().keySet()) {
-      ImageVolumeCheck.of(context, stack, new StackUpdater(context, stack).effectiveRevision())
+      ImageVolumeCheck.of(context, stack, new StackStateLookup(context, stack).effectiveRevision())
           .requireNoData();
     }
     if (apiRequest.isDryRun()) {
@@ -278,7 +278,7 @@ public record SecretUpdater(ApiContext context, SecretName name) {
           .forEach((stack, used) ->
               updated
                   .resolveSecrets(stack, used)
-                  .map(StackStateLookup::checkSize)
+                  .map(StackSizeCheck::requireSendable)
                   .ifPresent(f -> all.put(stack, f)));
       SortedMap<StackName, DesiredStack.Running> redeployed = new TreeMap<>();
       all.forEach((stack, resolvedStack) ->

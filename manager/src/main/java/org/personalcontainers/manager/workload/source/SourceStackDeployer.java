@@ -24,7 +24,7 @@ import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.RequestContext;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.deploy.StackDeployer;
 import org.personalcontainers.manager.workload.ownership.BindSourceUploads;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
@@ -107,21 +107,22 @@ record SourceStackDeployer(ApiContext context, SourceRecord source, StackName na
     if (role == UserRole.ADMIN && owner().equals(Optional.of(source.owner()))) {
       ownership.transfer(Optional.empty(), request);
     }
-    StackUpdater updater = new StackUpdater(context, name);
+    StackStateLookup lookup = new StackStateLookup(context, name);
     AtomicInteger number = new AtomicInteger();
     try {
       DeployStackResult result =
-          updater.deploy(
-              files,
-              Optional.empty(),
-              false,
-              revision -> {
-                number.set(revision.number());
-                check(revision);
-              },
-              request);
+          new StackDeployer(context, name)
+              .deploy(
+                  files,
+                  Optional.empty(),
+                  false,
+                  revision -> {
+                    number.set(revision.number());
+                    check(revision);
+                  },
+                  request);
       if (result.outcome() != ApplySpecResult.Outcome.CHANGED) {
-        return updater.effectiveRevision().orElseThrow().number();
+        return lookup.effectiveRevision().orElseThrow().number();
       }
       EventSubject subject = EventSubject.Kind.STACK.named(name);
       context.recordEvent(

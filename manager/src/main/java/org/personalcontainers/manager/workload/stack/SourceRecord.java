@@ -16,6 +16,7 @@ import org.personalcontainers.core.spec.SourceName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;
@@ -176,5 +177,10 @@ public record SourceRecord(
   public SourceList.Source summary() {
     return new SourceList.Source(
         name, settings, access.key().map(DeployKey::publicKey), request.isPresent(), status);
+  }
+
+  /** Returns whether a Git source has made the request. */
+  public static boolean isRequester(RequestContext request) {
+    return request.actor().startsWith(SourceName.ACTOR_PREFIX);
   }
 }

@@ -28,6 +28,7 @@ import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;
@@ -93,6 +94,17 @@ public record StackRepository(
   /** Returns the secrets that the revision needs but that are missing. */
   public SortedSet<SecretName> missingSecrets(StackRevision revision) {
     return revision.secretUses().missing(secrets(revision));
+  }
+
+  /** Throws if the revision needs a secret that is missing. */
+  public void requireSecrets(StackRevision revision) {
+    SortedSet<SecretName> missing = missingSecrets(revision);
+    if (!missing.isEmpty()) {
+      throw ApiException.conflict(
+          "the stack uses secret \"%s\", which no longer exists or cannot be read"
+              .formatted(missing.first()),
+          "to set it again, run: pcctl secret set " + missing.first());
+    }
   }
 
   /** Returns the names of all secrets, including unreadable ones. */

@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.HostAccessKeys;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.NetworkAttachments;
+import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceDependencies;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.AgentJob;
@@ -34,7 +34,7 @@ import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 
-/** Looks up the desired and the last observed state of one stack. */
+/** Looks up the desired state, the revisions and the last observed state of one stack. */
 public record StackStateLookup(ApiContext context, StackName name) {
 
   /** Well above the one-minute timeout of the Docker command. */
@@ -61,6 +61,73 @@ public record StackStateLookup(ApiContext context, StackName name) {
     return context.state().stacks().get(name) instanceof DesiredStack.Running run
         ? Optional.of(run)
         : Optional.empty();
+  }
+
+  public Optional<StackRevision> currentRevision() {
+    return currentContent().flatMap(content -> StackRepository.of(context).current(name, content));
+  }
+
+  /** Returns the current revision, or the one that still runs if the current one failed. */
+  public Optional<StackRevision> effectiveRevision() {
+    return stillRunning().or(this::currentRevision);
+  }
+
+  /**
+   * Returns the revision that is still running after swarm rolled back, or Docker rejected, the
+   * last deployment.
+   */
+  public Optional<StackRevision> stillRunning() {
+    StackRevisionRetention retention = StackRevisionRetention.of(context, context.state(), name);
+    return hasDeployFailed(retention) ? retention.stillRunning() : Optional.empty();
+  }
+
+  public boolean hasDeployFailed(StackRevisionRetention retention) {
+    return retention.hasFailed() || context.cluster().deployError(name).isPresent();
+  }
+
+  /** Throws if the revision is not stored. */
+  public StackRevision revision(long number) {
+    List<StackRevision> all = StackRepository.of(context).revisions(name);
+    return all.stream()
+        .filter(revision -> revision.number() == number)
+        .findFirst()
+        .orElseThrow(() ->
+            ApiException.notFound(
+                "stack \"%s\" has no revision %d; stored revisions: %s"
+                    .formatted(
+                        name,
+                        number,
+                        all.reversed().stream()
+                            .map(stored -> String.valueOf(stored.number()))
+                            .collect(Collectors.joining(", "))),
+                "to list revisions, run: pcctl stack history " + name));
+  }
+
+  public ApiException notManaged() {
+    return observed().isEmpty() ? notFound() : deployedExternally();
+  }
+
+  private ApiException deployedExternally() {
+    return ApiException.conflict(
+        "stack \"" + name + "\" was not deployed with pcctl",
+        "to remove it, run on a swarm manager: docker stack rm " + name);
+  }
+
+  public ApiException notFound() {
+    return ApiException.notFound(
+        "stack \"" + name + "\" not found", "to list stacks, run: pcctl stack ls");
+  }
+
+  /** Returns the services that were scaled without pcctl. */
+  public List<ManualScale> manualScales() {
+    Optional<DesiredStack.Running> desired = running();
+    Optional<StackStatus> observed = observed();
+    return desired.isEmpty() || observed.isEmpty()
+        ? List.of()
+        : currentRevision()
+            .flatMap(current -> RenderedServices.parse(current.stack().compose()))
+            .map(file -> ManualScale.find(desired.get(), file, observed.get()))
+            .orElseGet(List::of);
   }
 
   public SortedMap<StackName, DesiredStack> with(
@@ -133,24 +200,6 @@ public record StackStateLookup(ApiContext context, StackName name) {
           "the state of stack \"" + name + "\" is unknown: no swarm manager is reachable",
           "try again; running services are not affected");
     }
-  }
-
-  /** The whole stack is sent in one step request, whose size is limited. */
-  public static SecretReferences.Resolved checkSize(SecretReferences.Resolved resolved) {
-    long bytes = resolved.stack().compose().length();
-    for (SwarmConfigOrSecret object : resolved.stack().secrets().values()) {
-      bytes += object.encodedLength();
-    }
-    for (SwarmConfigOrSecret object : resolved.stack().configs().values()) {
-      bytes += object.encodedLength();
-    }
-    if (bytes > DeployStackRequest.MAX_COMPRESSED_BYTES) {
-      throw ApiException.badRequest(
-          "the stack is too large: %d bytes after compression, the limit is %d"
-              .formatted(bytes, DeployStackRequest.MAX_COMPRESSED_BYTES),
-          DeployStackRequest.TOO_LARGE_REMEDY);
-    }
-    return resolved;
   }
 
   /** Returns the desired state that runs the given content from now on. */

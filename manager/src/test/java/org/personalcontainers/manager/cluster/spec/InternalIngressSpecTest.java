@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.manager.api.StackApiFixture;
-import org.personalcontainers.manager.workload.check.InternalIngressCheck;
+import org.personalcontainers.manager.workload.check.IngressMismatch;
 
 /** Tests how stacks follow {@code ingress.internal} in cluster.yml. */
 class InternalIngressSpecTest {
@@ -38,7 +38,7 @@ class InternalIngressSpecTest {
   private void assertMismatch(boolean outdated) {
     assertEquals(
         List.of(outdated),
-        fixture.ingressMismatches().stream().map(InternalIngressCheck.Mismatch::outdated).toList());
+        fixture.ingressMismatches().stream().map(IngressMismatch::outdated).toList());
   }
 
   @Test

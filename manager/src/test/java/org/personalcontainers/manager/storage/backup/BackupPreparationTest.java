@@ -37,12 +37,12 @@ import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 import org.personalcontainers.manager.workload.deploy.StackImport;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
 import org.personalcontainers.manager.workload.ownership.StackOwnership;
 import org.personalcontainers.manager.workload.stack.BackupCoverage;
 import org.personalcontainers.manager.workload.stack.StackData;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** What the manager decides without the repository. The cluster has replicated storage. */
@@ -96,7 +96,7 @@ class BackupPreparationTest {
   }
 
   private StackRevision revision() {
-    return new StackUpdater(context, SHOP).effectiveRevision().orElseThrow();
+    return new StackStateLookup(context, SHOP).effectiveRevision().orElseThrow();
   }
 
   private BackupManifest manifest() throws IOException {

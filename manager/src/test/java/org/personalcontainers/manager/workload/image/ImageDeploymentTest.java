@@ -50,9 +50,10 @@ import org.personalcontainers.manager.control.operation.OperationDriver;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
-import org.personalcontainers.manager.workload.deploy.StackUpdater;
+import org.personalcontainers.manager.workload.deploy.StackDeployer;
 import org.personalcontainers.manager.workload.registry.ImagePullHandler;
 import org.personalcontainers.manager.workload.stack.StackRevision;
+import org.personalcontainers.manager.workload.stack.StackStateLookup;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -138,7 +139,7 @@ class ImageDeploymentTest {
   }
 
   private StackRevision current() {
-    return new StackUpdater(context, new StackName("shop")).effectiveRevision().orElseThrow();
+    return new StackStateLookup(context, new StackName("shop")).effectiveRevision().orElseThrow();
   }
 
   @ParameterizedTest
@@ -300,7 +301,7 @@ class ImageDeploymentTest {
     assertThrows(
         ApiException.class,
         () ->
-            new StackUpdater(context, new StackName("shop"))
+            new StackDeployer(context, new StackName("shop"))
                 .deploy(commit, Optional.empty(), false, _ -> {}, fromGit));
     assertEquals(1, stacks.storedRevisions("shop").size());
   }

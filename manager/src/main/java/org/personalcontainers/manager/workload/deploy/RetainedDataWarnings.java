@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.deploy;
 
 import java.util.List;
 import java.util.TreeSet;
@@ -10,7 +10,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Lists the volumes and directories that remain after a stack is removed. */
-public record RetainedDataWarnings(ClusterSpec spec) {
+record RetainedDataWarnings(ClusterSpec spec) {
   /** Returns one warning, or none if the stack has no data. */
   public List<String> of(StackRevision revision) {
     return ComposeYaml.parse(revision.stack()).map(this::warnings).orElse(List.of());

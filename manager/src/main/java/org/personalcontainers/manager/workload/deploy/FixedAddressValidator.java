@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.deploy;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -25,7 +25,7 @@ import org.personalcontainers.manager.control.request.ApiException;
  * Checks that cluster.yml has the fixed LAN addresses that a stack uses, and the labels that select
  * their nodes. The error shows what to add, with values that fit the nodes' LAN.
  */
-public record FixedAddressCheck(ClusterSpec spec, PlanningInput input) {
+public record FixedAddressValidator(ClusterSpec spec, PlanningInput input) {
   private static final Pattern VARIABLE =
       Pattern.compile("\\$\\{?(" + SpecStackSettings.ADDRESS_PREFIX + "([A-Z0-9_]+))");
   private static final Pattern LABEL = Pattern.compile("node\\.labels\\.(\\S+?) *== *(\\S+)");

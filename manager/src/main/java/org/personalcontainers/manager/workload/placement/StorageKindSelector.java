@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.placement;
 
 import java.util.List;
 import java.util.Map;

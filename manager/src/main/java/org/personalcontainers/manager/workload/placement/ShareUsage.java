@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.placement;
 
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackStateLookup;
 
 /** Checks how stacks and backups use the NAS shares of a spec. */
-public record ShareCheck(ClusterSpec spec) {
+public record ShareUsage(ClusterSpec spec) {
 
   /** Refuses an unknown share and a database on a share, and returns the warnings for the plan. */
   List<String> validate(ComposeFile file, StackName stack) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.ServiceName;
@@ -14,19 +13,36 @@ import org.personalcontainers.core.compose.yaml.HostAccessKeys;
 import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.manager.control.request.ApiException;
+import org.personalcontainers.manager.workload.stack.IngressNetworkAssignments;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
-/** Reports how a deployment changes the connections between stacks. */
-public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredStack> desired) {
-  public List<String> of(Optional<StackRevision> before, StackRevision next) {
+/** Checks a stack's own network to the ingress, and reports changes to what it can reach. */
+final class IsolationCheck implements DeploymentCheck {
+  @Override
+  public List<String> checkRevision(DeploymentInput input) {
+    if (new IngressNetworkAssignments(input.repository())
+        .isTaken(input.name(), input.revision().stack())) {
+      throw ApiException.conflict(
+          "another stack has just taken the network of stack \"" + input.name() + "\"",
+          "try again");
+    }
+    return List.of();
+  }
+
+  @Override
+  public List<String> checkFile(DeploymentInput input, SubmittedFile file) {
+    StackName stack = input.name();
+    Optional<StackRevision> before = input.current();
+    StackRevision next = input.revision();
     List<String> warnings = new ArrayList<>();
     if (before.filter(next::hasSameContent).isPresent()
         || StackCatalogue.INGRESS_STACKS.contains(stack)) {
       return warnings;
     }
-    before.ifPresent(old -> warnings.addAll(newlyJoined(old, next)));
+    before.ifPresent(old -> warnings.addAll(newlyJoined(stack, old, next)));
     boolean isShared = isOnSharedNetwork(next);
-    if (!isShared && before.filter(IsolationWarnings::isOnSharedNetwork).isPresent()) {
+    if (!isShared && before.filter(IsolationCheck::isOnSharedNetwork).isPresent()) {
       warnings.add(
           "the stack leaves the shared network proxy_traefik, and can no longer connect to the stacks there or be reached by them; to stay on it, deploy with --network proxy_traefik");
     }
@@ -35,7 +51,9 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
           "the stack is not isolated: --network or its label prometheus.io/scrape puts it on the shared network proxy_traefik");
     }
     int number = NetworkAttachments.poolNumber(stack, next.stack()).orElse(0);
-    if (IngressNetworks.attached(desired).filter(size -> size < number).isPresent()) {
+    if (IngressNetworks.attached(input.cluster().stacks())
+        .filter(size -> size < number)
+        .isPresent()) {
       warnings.add(
           "the ingress has no free network for this stack, so it first restarts with more networks; each node in turn serves no requests during its restart");
     }
@@ -43,7 +61,8 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
   }
 
   /** Until a service is replaced, and after a rollback, it bypasses a VPN that it is to join. */
-  private List<String> newlyJoined(StackRevision before, StackRevision next) {
+  private static List<String> newlyJoined(
+      StackName stack, StackRevision before, StackRevision next) {
     SortedMap<ServiceName, HostAccess> access = HostAccessKeys.of(next.stack());
     access.values().removeIf(it -> it.joined().isEmpty());
     return access.isEmpty()
@@ -61,7 +80,7 @@ public record IsolationWarnings(StackName stack, SortedMap<StackName, DesiredSta
     return switch (node) {
       case YamlNode.Scalar scalar -> scalar.text().equals(IngressNetworks.SHARED);
       case YamlNode.Sequence list ->
-          list.items().stream().anyMatch(IsolationWarnings::namesSharedNetwork);
+          list.items().stream().anyMatch(IsolationCheck::namesSharedNetwork);
       case YamlNode.Mapping map ->
           map.entry(IngressNetworks.SHARED).isPresent()
               || map.entries().stream().anyMatch(entry -> namesSharedNetwork(entry.value()));

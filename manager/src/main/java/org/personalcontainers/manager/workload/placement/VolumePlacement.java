@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.placement;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ public record VolumePlacement(
           reserved,
           "mount a block volume by its name in its own stack, and list devices under devices:");
     }
-    List<String> warnings = new ArrayList<>(new ShareCheck(input.spec()).validate(file, stack));
+    List<String> warnings = new ArrayList<>(new ShareUsage(input.spec()).validate(file, stack));
     List<VolumeMount> before =
         previous.map(old -> NamedVolumes.mounts(old.stack(), stack)).orElse(List.of());
     Map<String, StorageKind> kinds =

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.deploy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,7 +17,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.control.request.ApiException;
 
-class FixedAddressCheckTest {
+class FixedAddressValidatorTest {
   private final PlanningInput input =
       ApiFixture.of("nothing-to-do").cluster().lastPass().orElseThrow().input();
 
@@ -25,7 +25,7 @@ class FixedAddressCheckTest {
     byte[] stack = StackCatalogue.find("pihole").orElseThrow();
     var values = VariableValues.plain(Map.of("PIHOLE_PASSWORD", "secret"));
     var parsed = (ComposeParseResult.Parsed) ComposeYaml.parse("pihole", stack, values);
-    var check = new FixedAddressCheck(spec, input);
+    var check = new FixedAddressValidator(spec, input);
     return assertThrows(
             ApiException.class, () -> check.validate(new String(stack, UTF_8), parsed.file()))
         .error()

@@ -1,4 +1,4 @@
-package org.personalcontainers.manager.workload.check;
+package org.personalcontainers.manager.workload.placement;
 
 import java.util.Comparator;
 import java.util.List;
