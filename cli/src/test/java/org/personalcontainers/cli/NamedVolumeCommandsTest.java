@@ -30,11 +30,11 @@ import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -208,7 +208,7 @@ final class NamedVolumeCommandsTest {
   }
 
   private List<DataLocation> lastDeleted() {
-    return assertInstanceOf(OperationTask.DeleteData.class, lastOperation().task()).locations();
+    return assertInstanceOf(DataTask.DeleteData.class, lastOperation().task()).locations();
   }
 
   private List<VolumePins.Entry> records() {
@@ -324,8 +324,8 @@ final class NamedVolumeCommandsTest {
 
     assertEquals(Operation.State.FAILED, lastOperation().state());
     assertEquals(
-        OperationTask.DataTask.Phase.PREPARING,
-        assertInstanceOf(OperationTask.MoveData.class, lastOperation().task()).phase());
+        DataTask.Phase.PREPARING,
+        assertInstanceOf(DataTask.MoveData.class, lastOperation().task()).phase());
   }
 
   @ParameterizedTest

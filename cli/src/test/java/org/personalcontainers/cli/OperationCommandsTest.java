@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
@@ -29,6 +28,7 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -38,8 +38,9 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
@@ -79,7 +80,7 @@ final class OperationCommandsTest {
     removeVolumeFromSpec();
     change(state -> {
       Ledger ledger = state.ledger();
-      OperationTask task = new OperationTask.DeleteVolume(DOCKER);
+      OperationTask task = new VolumeTask.DeleteVolume(DOCKER);
       return state.with(
           ledger.with(ledger.operations().withStarted(task, requestedBy, ledger.revision())));
     });
@@ -111,7 +112,7 @@ final class OperationCommandsTest {
   /** The bricks already match the spec, so only the mount units are left. */
   @Test
   void brickChangeFailsIfMountUnitIsNotUpdated() {
-    OperationTask task = new OperationTask.ChangeBricks(DOCKER, List.of());
+    OperationTask task = new VolumeTask.ChangeBricks(DOCKER, List.of());
     cluster.change(StateChangeRequest.writing(new LedgerEntry.OperationStarted(task)));
     finishJobsWith(new JobStatus.Failed("the disk is read-only"));
     expect("operation show 1 --watch", ExitCode.FAILURE, "the disk is read-only");
@@ -199,8 +200,7 @@ final class OperationCommandsTest {
                 LedgerWriter.write(ledger(), new LedgerEntry.DirectoryPending(media, brick)))
             .ledger();
     Operations started =
-        Operations.NONE.withStarted(
-            new OperationTask.DeleteVolume(media), "alice", ledger.revision());
+        Operations.NONE.withStarted(new VolumeTask.DeleteVolume(media), "alice", ledger.revision());
     change(state -> state.with(ledger.with(started.with(started.all().getFirst().withApproval()))));
     expect(
         "node label pi1 disk=ssd --yes",
@@ -213,10 +213,7 @@ final class OperationCommandsTest {
     PlanningInput input = cluster.lastPass().orElseThrow().input();
     PlanBuilder builder = new PlanBuilder(input);
     OperationSteps.start(
-        input,
-        builder,
-        PlanSubject.Kind.VOLUME.named(DOCKER),
-        new OperationTask.DeleteVolume(DOCKER));
+        input, builder, PlanSubject.Kind.VOLUME.named(DOCKER), new VolumeTask.DeleteVolume(DOCKER));
     return builder.build();
   }
 
@@ -250,7 +247,7 @@ final class OperationCommandsTest {
   void retriesReplicationThatFailedAfterConversion() {
     cluster.stopExecutingSteps();
     finishOperation(
-        new OperationTask.ReplicateVolume(DOCKER, new NodeName("pi1"), new TreeMap<>()),
+        new VolumeTask.ReplicateVolume(DOCKER, new NodeName("pi1"), new TreeMap<>()),
         Operation.State.FAILED,
         false);
     expect("operation retry 1 --yes", ExitCode.SUCCESS, "Retrying");
@@ -260,11 +257,11 @@ final class OperationCommandsTest {
   @Test
   void warnsAboutPartlyDeletedFilesOnlyAfterApprovedDeletion() {
     removeVolumeFromSpec();
-    finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
+    finishOperation(new VolumeTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
     assertWording("kept: " + fixture.run("cluster", "plan").out());
-    finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, true);
+    finishOperation(new VolumeTask.DeleteVolume(DOCKER), Operation.State.CANCELED, true);
     assertWording("partly deleted: " + fixture.run("cluster", "plan").out());
-    finishOperation(new OperationTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
+    finishOperation(new VolumeTask.DeleteVolume(DOCKER), Operation.State.CANCELED, false);
     assertWording("partly deleted: " + fixture.run("cluster", "plan").out());
   }
 

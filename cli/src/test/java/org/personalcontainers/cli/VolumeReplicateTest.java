@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
@@ -92,8 +92,10 @@ final class VolumeReplicateTest {
     assertEquals(StorageSpec.Driver.GLUSTER, state().spec().storage().driver());
     assertEquals(
         Optional.of(new NodeName("pi2")),
-        OperationTask.ReplicateVolume.unfinished(state().ledger(), new VolumeName("docker"))
-            .map(OperationTask.ReplicateVolume::source));
+        state()
+            .ledger()
+            .unfinishedReplication(new VolumeName("docker"))
+            .map(VolumeTask.ReplicateVolume::source));
   }
 
   @Test

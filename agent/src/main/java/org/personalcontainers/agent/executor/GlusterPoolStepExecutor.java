@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
@@ -23,11 +22,14 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.BrickStep.RemoveBricks;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.RemoveBricks;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Executes steps that are a transaction across the whole Gluster pool. */
 record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem host) {
@@ -35,7 +37,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
    * Requires quorum. Gluster also accepts changes in a minority partition, and that version may win
    * when the other peers return.
    */
-  StepResult execute(StorageStep.PoolStep step) {
+  StepResult execute(PoolStep step) {
     return StepResults.ifKnown(
         gluster.pool(),
         pool ->
@@ -75,30 +77,30 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         .anyMatch(name -> IpAddress.UNROUTABLE.equals(hosts.get(name)));
   }
 
-  private StepResult execute(StorageStep.PoolStep step, GlusterPool pool) {
+  private StepResult execute(PoolStep step, GlusterPool pool) {
     return switch (step) {
-      case StorageStep.ProbePeer probe -> probe(probe, pool);
-      case StorageStep.CreateVolume create -> create(create, pool);
-      case StorageStep.ConvertDirectory convert -> convert(convert, pool);
-      case StorageStep.DeleteIncompleteVolume delete -> deleteIncomplete(delete);
-      case StorageStep.DeleteVolume delete ->
+      case PoolStep.ProbePeer probe -> probe(probe, pool);
+      case VolumeStep.CreateVolume create -> create(create, pool);
+      case VolumeStep.ConvertDirectory convert -> convert(convert, pool);
+      case VolumeStep.DeleteIncompleteVolume delete -> deleteIncomplete(delete);
+      case VolumeStep.DeleteVolume delete ->
           withVolume(delete.volume(), delete.expected(), this::stopAndDelete);
-      case StorageStep.SetVolumeOptions set ->
+      case VolumeStep.SetVolumeOptions set ->
           withVolume(set.volume(), set.expected(), volume -> setOptions(set, volume));
-      case StorageStep.StartVolume start ->
+      case VolumeStep.StartVolume start ->
           withVolume(start.volume(), start.expected(), this::start);
-      case StorageStep.ReplaceBrick replace ->
+      case BrickStep.ReplaceBrick replace ->
           withVolume(replace.volume(), replace.expected(), v -> replace(replace, v, pool));
-      case StorageStep.AddBricks add ->
+      case BrickStep.AddBricks add ->
           withVolume(add.volume(), add.expected(), volume -> addBricks(add, volume, pool));
       case RemoveBricks remove ->
           withVolume(remove.volume(), remove.expected(), v -> removeBricks(remove, v, pool));
-      case StorageStep.DetachPeer detach -> detach(detach, pool);
-      case StorageStep.HealVolume heal -> withVolume(heal.volume(), heal.expected(), this::heal);
+      case PoolStep.DetachPeer detach -> detach(detach, pool);
+      case VolumeStep.HealVolume heal -> withVolume(heal.volume(), heal.expected(), this::heal);
     };
   }
 
-  private StepResult probe(StorageStep.ProbePeer step, GlusterPool pool) {
+  private StepResult probe(PoolStep.ProbePeer step, GlusterPool pool) {
     for (GlusterPeer peer : pool.peers().values()) {
       if (peer.hostname().equals(step.peer().value())) {
         return peer.id().equals(step.expected())
@@ -114,7 +116,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
   }
 
   /** Checks the peer ID, because Gluster adds any machine that responds at the probed host name. */
-  private StepResult verifyProbedPeer(StorageStep.ProbePeer step) {
+  private StepResult verifyProbedPeer(PoolStep.ProbePeer step) {
     return StepResults.ifKnown(
         gluster.pool(),
         pool ->
@@ -126,7 +128,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
                         + step.expected()));
   }
 
-  private StepResult create(StorageStep.CreateVolume step, GlusterPool pool) {
+  private StepResult create(VolumeStep.CreateVolume step, GlusterPool pool) {
     return StepResults.ifKnown(
         gluster.volumes(),
         volumes -> {
@@ -141,7 +143,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         });
   }
 
-  private StepResult convert(StorageStep.ConvertDirectory step, GlusterPool pool) {
+  private StepResult convert(VolumeStep.ConvertDirectory step, GlusterPool pool) {
     return ifLocalBricksMatch(
         step.volume(),
         List.of(step.directory()),
@@ -153,7 +155,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
 
   /** Sets the options before the start, because they restrict access to the files. */
   private StepResult convert(
-      StorageStep.ConvertDirectory step, GlusterPool pool, @Nullable GlusterVolume existing) {
+      VolumeStep.ConvertDirectory step, GlusterPool pool, @Nullable GlusterVolume existing) {
     if (existing != null && !consistsOf(existing, List.of(step.directory()), pool)) {
       return StepResults.stale("volume " + step.volume() + " already exists with different bricks");
     }
@@ -217,7 +219,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
             .isPresent();
   }
 
-  private StepResult createOnEmptyBricks(StorageStep.CreateVolume step) {
+  private StepResult createOnEmptyBricks(VolumeStep.CreateVolume step) {
     return ifLocalBricksMatch(
         step.volume(),
         step.bricks(),
@@ -227,7 +229,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
                 gluster.create(step.volume(), step.bricks(), step.arbiters(), step.options())));
   }
 
-  private StepResult deleteIncomplete(StorageStep.DeleteIncompleteVolume step) {
+  private StepResult deleteIncomplete(VolumeStep.DeleteIncompleteVolume step) {
     return StepResults.ifKnown(
         gluster.volumes(),
         volumes ->
@@ -237,7 +239,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
   }
 
   /** Never deletes a volume that has been started, because it may hold data. */
-  private StepResult delete(StorageStep.DeleteIncompleteVolume step, GlusterVolume volume) {
+  private StepResult delete(VolumeStep.DeleteIncompleteVolume step, GlusterVolume volume) {
     if (volume.state() != GlusterVolume.State.CREATED) {
       return StepResults.stale("volume " + step.volume() + " has already been started");
     }
@@ -308,7 +310,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
         });
   }
 
-  private StepResult setOptions(StorageStep.SetVolumeOptions step, GlusterVolume volume) {
+  private StepResult setOptions(VolumeStep.SetVolumeOptions step, GlusterVolume volume) {
     SortedMap<String, String> actual = volume.options();
     return actual.entrySet().containsAll(step.options().entrySet())
         ? StepResults.done()
@@ -332,8 +334,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     return running ? StepResults.done() : StepResults.from(gluster.start(volume.name()));
   }
 
-  private StepResult replace(
-      StorageStep.ReplaceBrick step, GlusterVolume volume, GlusterPool pool) {
+  private StepResult replace(BrickStep.ReplaceBrick step, GlusterVolume volume, GlusterPool pool) {
     Optional<Brick> old = brickAt(volume, step.oldBrick(), pool, step.formerPeers());
     boolean hasOld = old.isPresent();
     boolean hasNew = brickAt(volume, step.newBrick(), pool).isPresent();
@@ -360,13 +361,13 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
                 List.of(step.newBrick()),
                 GlusterPoolStepExecutor::isEmpty,
                 replaceBrick);
-    return step.loss() == StorageStep.ReplaceBrick.Loss.NONE
+    return step.loss() == BrickStep.ReplaceBrick.Loss.NONE
         ? ifLocalBricksMatch(
             step.volume(), List.of(step.oldBrick()), BrickContent::isBlank, replaceIfEmpty)
         : replaceIfEmpty.run();
   }
 
-  private StepResult addBricks(StorageStep.AddBricks step, GlusterVolume volume, GlusterPool pool) {
+  private StepResult addBricks(BrickStep.AddBricks step, GlusterVolume volume, GlusterPool pool) {
     long present = countPresent(volume, step.bricks(), pool);
     if (present == step.bricks().size()) {
       return StepResults.done();
@@ -418,7 +419,7 @@ record GlusterPoolStepExecutor(NodeName node, GlusterDaemon gluster, HostSystem 
     return StepResults.stale("volume " + volume.name() + " does not have the expected bricks");
   }
 
-  private StepResult detach(StorageStep.DetachPeer step, GlusterPool pool) {
+  private StepResult detach(PoolStep.DetachPeer step, GlusterPool pool) {
     GlusterPeer peer = pool.peers().get(step.expected());
     return peer == null ? StepResults.done() : StepResults.from(gluster.detach(peer.hostname()));
   }

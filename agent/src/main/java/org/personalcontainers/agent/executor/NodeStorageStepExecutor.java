@@ -5,33 +5,35 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.GlusterdStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Executes storage steps that affect only this node: its Gluster peer ID, brick directories and
  * mounts.
  */
 record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
-  StepResult restorePeer(StorageStep.RestorePeer step) {
+  StepResult restorePeer(GlusterdStep.RestorePeer step) {
     return StepResults.ifKnown(gluster.pool(), pool -> restorePeer(step, pool));
   }
 
-  private StepResult restorePeer(StorageStep.RestorePeer step, GlusterPool pool) {
+  private StepResult restorePeer(GlusterdStep.RestorePeer step, GlusterPool pool) {
     if (pool.self().equals(step.restored())) {
       return StepResults.done();
     }
@@ -46,7 +48,7 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
             + " already has other peers or volumes (gluster pool list)");
   }
 
-  StepResult resetPeer(StorageStep.ResetPeer step) {
+  StepResult resetPeer(GlusterdStep.ResetPeer step) {
     return StepResults.ifKnown(
         gluster.pool(),
         pool ->
@@ -57,7 +59,7 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
                         .formatted(pool.self(), step.expected())));
   }
 
-  private StepResult resetIfVolumesMatch(StorageStep.ResetPeer step) {
+  private StepResult resetIfVolumesMatch(GlusterdStep.ResetPeer step) {
     return StepResults.ifKnown(
         gluster.volumes(),
         volumes ->
@@ -70,13 +72,13 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
                             .collect(Collectors.joining(", "))));
   }
 
-  StepResult completeHandshake(StorageStep.CompleteHandshake step) {
+  StepResult completeHandshake(GlusterdStep.CompleteHandshake step) {
     return StepResults.ifKnown(
         gluster.pool(), pool -> completeHandshake(step, pool.peers().get(step.expected())));
   }
 
   private StepResult completeHandshake(
-      StorageStep.CompleteHandshake step, @Nullable GlusterPeer peer) {
+      GlusterdStep.CompleteHandshake step, @Nullable GlusterPeer peer) {
     if (peer == null) {
       return StepResults.stale(
           "cannot finish connecting to Gluster peer %s: this node's peer list no longer contains its ID %s"
@@ -109,17 +111,17 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
         : StepResults.from(host.createBrick(step.volume(), location));
   }
 
-  StepResult startBrick(StorageStep.StartBrick step) {
+  StepResult startBrick(GlusterdStep.StartBrick step) {
     return StepResults.ifKnown(gluster.pool(), pool -> startBrick(step, pool.self()));
   }
 
-  private StepResult startBrick(StorageStep.StartBrick step, PeerId self) {
+  private StepResult startBrick(GlusterdStep.StartBrick step, PeerId self) {
     return StepResults.ifKnown(
         gluster.volumes(), volumes -> startBrick(step, self, volumes.get(step.volume())));
   }
 
   private StepResult startBrick(
-      StorageStep.StartBrick step, PeerId self, @Nullable GlusterVolume volume) {
+      GlusterdStep.StartBrick step, PeerId self, @Nullable GlusterVolume volume) {
     if (volume == null || !volume.id().equals(step.expected())) {
       return StepResults.stale(
           "volume " + step.volume() + " with ID " + step.expected() + " does not exist");
@@ -130,12 +132,12 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
     return isDown ? StepResults.from(gluster.startLocalBrick(step.volume())) : StepResults.done();
   }
 
-  StepResult mountVolume(StorageStep.MountVolume step) {
+  StepResult mountVolume(MountStep.MountVolume step) {
     return StepResults.ifKnown(host.mounts(), mounts -> mountVolume(step, mounts));
   }
 
   private StepResult mountVolume(
-      StorageStep.MountVolume step, SortedMap<HostPath, MountStatus> mounts) {
+      MountStep.MountVolume step, SortedMap<HostPath, MountStatus> mounts) {
     MountStatus mount = mounts.get(step.mountPoint());
     boolean isMounted =
         mount != null && mount.source().equals(step.source()) && mount.isResponsive();
@@ -146,16 +148,16 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
             "check what is mounted at " + step.mountPoint() + " (findmnt) and unmount it");
   }
 
-  StepResult unmountDirectory(StorageStep.UnmountDirectory step) {
+  StepResult unmountDirectory(MountStep.UnmountDirectory step) {
     return StepResults.from(host.unmountDirectory(step.mountPoint(), step.directory()));
   }
 
-  StepResult switchMount(StorageStep.SwitchMount step) {
+  StepResult switchMount(MountStep.SwitchMount step) {
     return StepResults.from(
         host.switchMount(step.volume(), step.mountPoint(), step.directory(), step.servers()));
   }
 
-  StepResult adoptMount(StorageStep.AdoptMount step) {
+  StepResult adoptMount(MountStep.AdoptMount step) {
     return ifAdoptionIs(
         MountStatus.Adoption.UNMANAGED,
         step.mountPoint(),
@@ -167,7 +169,7 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
                 step.servers()));
   }
 
-  StepResult completeAdoption(StorageStep.CompleteAdoption step) {
+  StepResult completeAdoption(MountStep.CompleteAdoption step) {
     return ifAdoptionIs(
         MountStatus.Adoption.UNIT_INSTALLED,
         step.mountPoint(),
@@ -186,14 +188,14 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
                 : StepResults.stale("the mount at " + mountPoint + " has changed"));
   }
 
-  StepResult createDirectories(StorageStep.CreateDirectories step) {
+  StepResult createDirectories(MountStep.CreateDirectories step) {
     return StepResults.ifKnown(
         host.mounts(), mounts -> createDirectories(step, mounts.get(step.mountPoint())));
   }
 
   /** Requires a mount, because directories that are created underneath it would be hidden later. */
   private StepResult createDirectories(
-      StorageStep.CreateDirectories step, @Nullable MountStatus mount) {
+      MountStep.CreateDirectories step, @Nullable MountStatus mount) {
     if (mount == null) {
       return StepResults.retry("nothing is mounted at " + step.mountPoint());
     }

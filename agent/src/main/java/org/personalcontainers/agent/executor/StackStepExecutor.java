@@ -23,11 +23,11 @@ import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Executes stack steps. A step identifies the compose file in its payload by content hash. */
 record StackStepExecutor(DockerDaemon docker, HostSystem host, StepPayload payload) {

@@ -12,8 +12,13 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
@@ -72,36 +77,36 @@ public final class StepExecutor {
       case BlockStep blockStep ->
           new BlockStepExecutor(system.blocks(), dirtyShards).execute(blockStep);
       case SwarmStep swarmStep -> execute(swarmStep);
-      case StorageStep.PoolStep poolStep -> pool.execute(poolStep);
-      case StorageStep.RestorePeer restore -> localStorage.restorePeer(restore);
-      case StorageStep.ResetLostNode reset -> recovery.reset(reset);
-      case StorageStep.ResetPeer reset -> localStorage.resetPeer(reset);
-      case StorageStep.CompleteHandshake handshake -> localStorage.completeHandshake(handshake);
-      case StorageStep.StartBrick start -> localStorage.startBrick(start);
+      case PoolStep poolStep -> pool.execute(poolStep);
+      case GlusterdStep.RestorePeer restore -> localStorage.restorePeer(restore);
+      case GlusterdStep.ResetLostNode reset -> recovery.reset(reset);
+      case GlusterdStep.ResetPeer reset -> localStorage.resetPeer(reset);
+      case GlusterdStep.CompleteHandshake handshake -> localStorage.completeHandshake(handshake);
+      case GlusterdStep.StartBrick start -> localStorage.startBrick(start);
       case StorageStep.CreateBrick create -> localStorage.createBrick(create);
-      case StorageStep.UnmountDirectory unmount -> localStorage.unmountDirectory(unmount);
-      case StorageStep.SwitchMount change -> localStorage.switchMount(change);
-      case StorageStep.MountVolume mount -> localStorage.mountVolume(mount);
-      case StorageStep.AdoptMount adopt -> localStorage.adoptMount(adopt);
-      case StorageStep.CompleteAdoption complete -> localStorage.completeAdoption(complete);
-      case StorageStep.CreateDirectories create -> localStorage.createDirectories(create);
+      case MountStep.UnmountDirectory unmount -> localStorage.unmountDirectory(unmount);
+      case MountStep.SwitchMount change -> localStorage.switchMount(change);
+      case MountStep.MountVolume mount -> localStorage.mountVolume(mount);
+      case MountStep.AdoptMount adopt -> localStorage.adoptMount(adopt);
+      case MountStep.CompleteAdoption complete -> localStorage.completeAdoption(complete);
+      case MountStep.CreateDirectories create -> localStorage.createDirectories(create);
     };
   }
 
   private StepResult execute(SwarmStep step) {
     return switch (step) {
-      case SwarmStep.InitSwarm init -> membership.init(init);
-      case SwarmStep.JoinSwarm join -> membership.join(join);
-      case SwarmStep.AbandonJoin abandon -> membership.abandonJoin();
-      case SwarmStep.LeaveSwarm leave -> membership.leave(leave);
-      case SwarmStep.ForceNewSwarm force -> recovery.forceNewSwarm(force);
-      case SwarmStep.RestartDocker restart -> membership.restartDocker();
+      case DaemonStep.InitSwarm init -> membership.init(init);
+      case DaemonStep.JoinSwarm join -> membership.join(join);
+      case DaemonStep.AbandonJoin abandon -> membership.abandonJoin();
+      case DaemonStep.LeaveSwarm leave -> membership.leave(leave);
+      case DaemonStep.ForceNewSwarm force -> recovery.forceNewSwarm(force);
+      case DaemonStep.RestartDocker restart -> membership.restartDocker();
       case SwarmStep.SetHeartbeat set -> swarm.setHeartbeat(set);
-      case SwarmStep.LabelNode label -> swarm.label(label);
-      case SwarmStep.SetAvailability set -> swarm.setAvailability(set);
-      case SwarmStep.PromoteNode promote -> swarm.promote(promote);
-      case SwarmStep.DemoteNode demote -> swarm.demote(demote);
-      case SwarmStep.RemoveMember remove -> swarm.remove(remove);
+      case MemberStep.LabelNode label -> swarm.label(label);
+      case MemberStep.SetAvailability set -> swarm.setAvailability(set);
+      case MemberStep.PromoteNode promote -> swarm.promote(promote);
+      case MemberStep.DemoteNode demote -> swarm.demote(demote);
+      case MemberStep.RemoveMember remove -> swarm.remove(remove);
       case SwarmStep.CreateOverlay create -> networks.createOverlay(create);
       case SwarmStep.CreateMacvlanRange create -> networks.createRange(create);
       case SwarmStep.CreateMacvlan create -> networks.createMacvlan(create);
@@ -144,7 +149,7 @@ public final class StepExecutor {
 
   /** Executes the steps that recover from lost nodes. */
   private record RecoveryStepExecutor(DockerDaemon docker, GlusterDaemon gluster) {
-    StepResult forceNewSwarm(SwarmStep.ForceNewSwarm step) {
+    StepResult forceNewSwarm(DaemonStep.ForceNewSwarm step) {
       return docker
               .cluster()
               .ifKnown()
@@ -154,7 +159,7 @@ public final class StepExecutor {
           : StepResults.from(docker.forceNewCluster(step.advertise()));
     }
 
-    StepResult reset(StorageStep.ResetLostNode step) {
+    StepResult reset(GlusterdStep.ResetLostNode step) {
       if (step.peer().isEmpty()) {
         return StepResults.from(docker.leave());
       }

@@ -10,16 +10,16 @@ import org.personalcontainers.core.status.SwarmMembership.Inactive;
 import org.personalcontainers.core.status.SwarmMembership.Member;
 import org.personalcontainers.core.status.SwarmMembership.Pending;
 import org.personalcontainers.core.status.SwarmMembership.RolledBack;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 
 /** Executes steps that change this node's own swarm membership. */
 record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) {
-  StepResult init(SwarmStep.InitSwarm step) {
+  StepResult init(DaemonStep.InitSwarm step) {
     return StepResults.ifKnown(docker.membership(), membership -> init(step, membership));
   }
 
-  private StepResult init(SwarmStep.InitSwarm step, SwarmMembership membership) {
+  private StepResult init(DaemonStep.InitSwarm step, SwarmMembership membership) {
     return switch (membership) {
       case Inactive inactive -> StepResults.from(docker.init(step.advertise(), step.pool()));
       case Member member -> stale("the node is already in a swarm as " + member.id());
@@ -29,11 +29,11 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
     };
   }
 
-  StepResult join(SwarmStep.JoinSwarm step) {
+  StepResult join(DaemonStep.JoinSwarm step) {
     return StepResults.ifKnown(docker.membership(), membership -> join(step, membership));
   }
 
-  private StepResult join(SwarmStep.JoinSwarm step, SwarmMembership membership) {
+  private StepResult join(DaemonStep.JoinSwarm step, SwarmMembership membership) {
     return switch (membership) {
       case Inactive inactive -> joinWithToken(step);
       case Member member -> verifyJoined(step, member);
@@ -43,7 +43,7 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
     };
   }
 
-  private StepResult joinWithToken(SwarmStep.JoinSwarm step) {
+  private StepResult joinWithToken(DaemonStep.JoinSwarm step) {
     return StepResults.ifKnown(
         tokens.token(step.via(), step.swarm(), step.role()),
         token -> StepResults.from(docker.join(step.advertise(), step.remote(), token)));
@@ -53,7 +53,7 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
    * A worker does not know the ID of its swarm. Only the swarm managers can confirm that it joined
    * the right one.
    */
-  private static StepResult verifyJoined(SwarmStep.JoinSwarm step, Member member) {
+  private static StepResult verifyJoined(DaemonStep.JoinSwarm step, Member member) {
     boolean joined =
         member.role() == step.role() && member.swarm().equals(Optional.of(step.swarm()));
     return joined ? StepResults.done() : stale("the node is already in a swarm as " + member.id());
@@ -74,11 +74,11 @@ record SwarmMembershipStepExecutor(DockerDaemon docker, JoinTokenSource tokens) 
     };
   }
 
-  StepResult leave(SwarmStep.LeaveSwarm step) {
+  StepResult leave(DaemonStep.LeaveSwarm step) {
     return StepResults.ifKnown(docker.membership(), membership -> leave(step, membership));
   }
 
-  private StepResult leave(SwarmStep.LeaveSwarm step, SwarmMembership membership) {
+  private StepResult leave(DaemonStep.LeaveSwarm step, SwarmMembership membership) {
     return switch (membership) {
       case Inactive inactive -> StepResults.done();
       case Member member when member.id().equals(step.expected()) ->

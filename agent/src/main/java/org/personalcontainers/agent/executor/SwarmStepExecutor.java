@@ -10,6 +10,7 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 
@@ -44,7 +45,7 @@ record SwarmStepExecutor(DockerDaemon docker) {
   }
 
   /** The node can also change between the read and the write. Each attempt compares the labels. */
-  StepResult label(SwarmStep.LabelNode step) {
+  StepResult label(MemberStep.LabelNode step) {
     for (int attempt = 1; ; attempt++) {
       DaemonResult result = docker.relabel(step.member(), step.expected(), step.labels());
       if (!(result instanceof DaemonResult.Outdated) || attempt == LABEL_ATTEMPTS) {
@@ -53,17 +54,17 @@ record SwarmStepExecutor(DockerDaemon docker) {
     }
   }
 
-  StepResult setAvailability(SwarmStep.SetAvailability step) {
+  StepResult setAvailability(MemberStep.SetAvailability step) {
     SwarmNodeUpdate change = new SwarmNodeUpdate.ToAvailability(step.availability());
     return updateNode(step.member(), step.name(), step.version(), change);
   }
 
-  StepResult promote(SwarmStep.PromoteNode step) {
+  StepResult promote(MemberStep.PromoteNode step) {
     SwarmNodeUpdate change = new SwarmNodeUpdate.ToRole(SwarmRole.MANAGER);
     return updateNode(step.member(), step.name(), step.version(), change);
   }
 
-  StepResult demote(SwarmStep.DemoteNode step) {
+  StepResult demote(MemberStep.DemoteNode step) {
     SwarmNodeUpdate change = new SwarmNodeUpdate.ToRole(SwarmRole.WORKER);
     return updateNode(step.member(), step.name(), step.version(), change);
   }
@@ -97,11 +98,11 @@ record SwarmStepExecutor(DockerDaemon docker) {
     };
   }
 
-  StepResult remove(SwarmStep.RemoveMember step) {
+  StepResult remove(MemberStep.RemoveMember step) {
     return StepResults.ifKnown(docker.cluster(), swarm -> remove(step, swarm));
   }
 
-  private StepResult remove(SwarmStep.RemoveMember step, SwarmStatus swarm) {
+  private StepResult remove(MemberStep.RemoveMember step, SwarmStatus swarm) {
     SwarmNode member = swarm.nodes().get(step.member());
     if (member == null) {
       return StepResults.done();

@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
@@ -27,9 +26,10 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.VolumeId;
 
 /**
  * Manages brick directories. Each has a marker file with its ID: {@code brick.1} and {@code

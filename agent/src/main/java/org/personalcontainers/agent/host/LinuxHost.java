@@ -39,7 +39,6 @@ import org.personalcontainers.agent.system.SystemdJobs;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
@@ -64,8 +63,9 @@ import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.step.MacvlanRoute;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Implements the host port for Linux with systemd and nftables. */

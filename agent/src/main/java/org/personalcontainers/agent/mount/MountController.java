@@ -22,7 +22,7 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Observes and creates mounts. They are systemd units, so they do not depend on the agent process.

@@ -11,7 +11,7 @@ import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Unmounts file systems and removes the mount units that the agent wrote for them. */
 public final class MountRemover {

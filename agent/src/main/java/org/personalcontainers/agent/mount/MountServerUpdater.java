@@ -7,7 +7,7 @@ import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Writes the current brick nodes into the mount unit of a volume. */
 public record MountServerUpdater(Path root, CommandRunner runner) {

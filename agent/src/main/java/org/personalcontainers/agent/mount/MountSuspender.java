@@ -13,7 +13,7 @@ import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Takes a replicated volume away from this node's containers without interrupting their writes. */
 public final class MountSuspender {

@@ -18,7 +18,7 @@ import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Replaces the mount of a local directory with a replicated volume. Gluster does not replicate what

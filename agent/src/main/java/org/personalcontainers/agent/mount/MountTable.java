@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** The kernel's mount table. Reading it accesses no mount, so a dead mount cannot block it. */
 public final class MountTable {

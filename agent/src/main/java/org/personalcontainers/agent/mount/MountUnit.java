@@ -16,7 +16,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Generates and parses the systemd mount unit for a volume or a bind-mounted directory. */
 public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<NodeName> servers) {

@@ -15,7 +15,7 @@ import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Manages the standard directories in a volume, owned by root and the docker group. The setgid bit

@@ -23,10 +23,10 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Collects all facts about a node in parallel, each with a timeout. Not safe for concurrent calls.

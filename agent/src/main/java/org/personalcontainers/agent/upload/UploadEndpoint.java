@@ -18,7 +18,7 @@ import org.personalcontainers.core.api.workload.UploadResult;
 import org.personalcontainers.core.api.workload.UploadResult.UploadState;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.ServerRequest;

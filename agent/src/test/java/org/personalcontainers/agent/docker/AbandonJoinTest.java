@@ -18,8 +18,8 @@ import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 
 /** A hanging swarm join can complete at the moment when it is abandoned. */
 class AbandonJoinTest {
@@ -51,7 +51,7 @@ class AbandonJoinTest {
             unused(HostSystem.class),
             (_, _, _) -> Fact.unknown("no join is expected"),
             StepPayload.NONE);
-    return executor.execute(new SwarmStep.AbandonJoin(PI2));
+    return executor.execute(new DaemonStep.AbandonJoin(PI2));
   }
 
   private static <T> T unused(Class<T> port) {

@@ -23,13 +23,13 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Only the compose file that the step identifies is deployed, and only in the step's swarm. */
 class StackStepExecutorTest {

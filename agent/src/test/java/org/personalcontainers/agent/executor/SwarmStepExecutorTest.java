@@ -10,8 +10,8 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNodeId;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 
 class SwarmStepExecutorTest {
   @Test
@@ -38,7 +38,7 @@ class SwarmStepExecutorTest {
     NodeName node = new NodeName("pi1");
     return new SwarmStepExecutor(docker)
         .label(
-            new SwarmStep.LabelNode(
+            new MemberStep.LabelNode(
                 node, new SwarmNodeId("a1"), node, new TreeMap<>(), new TreeMap<>()));
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.gluster.BrickDirectories.VolumeIdXattrReader;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.VolumeId;
 
 class VolumeIdXattrReaderTest {
   private static final String ONE = "/bricks/brick.1";

@@ -19,15 +19,15 @@ import org.personalcontainers.agent.gluster.BrickDirectories;
 import org.personalcontainers.agent.mount.MountController;
 import org.personalcontainers.agent.mount.MountUnit;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.BrickId;
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Tests the agent on a node whose volume was created and mounted by hand. */
 class AdoptedHostTest {

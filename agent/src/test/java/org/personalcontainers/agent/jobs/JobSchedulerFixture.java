@@ -10,17 +10,18 @@ import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
 import org.personalcontainers.core.json.StepPayload;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.BrickId;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.transport.disk.DurableFile;
 
 /** A single-threaded fixture. The test decides when each job runs and what it returns. */
@@ -93,7 +94,7 @@ class JobSchedulerFixture {
   }
 
   static NodeStep mount(String volume) {
-    return new StorageStep.MountVolume(
+    return new MountStep.MountVolume(
         PI1,
         new VolumeName(volume),
         new HostPath("/opt/docker"),

@@ -23,7 +23,7 @@ import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Tests the preconditions for mounting over a directory. */
 class MountPreconditionsTest {

@@ -26,7 +26,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Tests the refresh of outdated mount unit files when the agent starts. */
 class MountUnitRefreshTest {

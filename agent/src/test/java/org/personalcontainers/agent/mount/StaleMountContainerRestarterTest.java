@@ -22,7 +22,7 @@ import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 class StaleMountContainerRestarterTest {
   private static final HostPath POINT = new HostPath("/opt/docker");

@@ -24,7 +24,7 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Directories are created only inside the volume, and existing files are not modified. */
 class VolumeDirectoryTreeTest {

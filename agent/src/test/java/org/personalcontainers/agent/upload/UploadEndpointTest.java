@@ -31,7 +31,7 @@ import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 import org.personalcontainers.transport.identity.RemotePeer;

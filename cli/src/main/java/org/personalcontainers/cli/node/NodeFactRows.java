@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.core.api.cluster.NodeDetails;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.SwarmMembership;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Formats the facts of a node as table rows. */
 final class NodeFactRows {

@@ -12,7 +12,7 @@ import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.api.cluster.MaintenanceStatus;
 import org.personalcontainers.core.api.cluster.ShutdownRequest;
 import org.personalcontainers.core.api.control.OperationList;
-import org.personalcontainers.core.operation.OperationTask.MaintainNodes.Work;
+import org.personalcontainers.core.operation.MaintenanceTask.MaintainNodes.Work;
 import org.personalcontainers.core.spec.NodeName;
 
 /** The commands that reboot, shut down, upgrade or rebalance. */

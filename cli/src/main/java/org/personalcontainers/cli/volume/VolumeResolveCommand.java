@@ -18,7 +18,7 @@ import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /** {@code pcctl volume resolve}. */
 final class VolumeResolveCommand {

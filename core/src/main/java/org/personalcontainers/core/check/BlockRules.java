@@ -2,7 +2,6 @@ package org.personalcontainers.core.check;
 
 import java.util.Optional;
 import org.personalcontainers.core.ledger.BlockLedger;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -13,6 +12,7 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Checks that a block volume never has two writers, and that its image is created only once. */
 record BlockRules(ValidationContext context, ViolationCollector violations) {

@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.BrickChanges;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Checks the steps that add and remove bricks. Without an approval, a volume never has fewer
@@ -31,7 +31,7 @@ final class BrickSetRules {
     this.bricks = new BrickRules(context, violations);
   }
 
-  void check(StorageStep.AddBricks add) {
+  void check(BrickStep.AddBricks add) {
     if (!(context.ledger().volumes().get(add.volume()) instanceof VolumeRecord.Created created
         && created.brickChanges().adding().equals(add.bricks())
         && created.bricks().size() + add.bricks().size() == add.replicas())) {
@@ -40,7 +40,7 @@ final class BrickSetRules {
     add.bricks().forEach(brick -> bricks.checkUnused(add, add.volume(), brick));
   }
 
-  void check(StorageStep.RemoveBricks remove, NodeStatus status) {
+  void check(BrickStep.RemoveBricks remove, NodeStatus status) {
     Optional<GlusterVolume> reported = ValidationContext.volume(status, remove.volume());
     if (reported.isEmpty()
         || !(context.ledger().volumes().get(remove.volume())
@@ -59,15 +59,15 @@ final class BrickSetRules {
     if (remaining.stream().noneMatch(brick -> isCopy(created, volume, brick))) {
       unsafe(remove, "no verified copy would remain");
     }
-    if (remove.loss() == StorageStep.RemoveBricks.Loss.LOST_NODES) {
+    if (remove.loss() == BrickStep.RemoveBricks.Loss.LOST_NODES) {
       new RecoveryRules(context, violations).check(remove, brick -> isCopy(created, volume, brick));
-    } else if (remove.loss() == StorageStep.RemoveBricks.Loss.NONE) {
+    } else if (remove.loss() == BrickStep.RemoveBricks.Loss.NONE) {
       checkNoLoss(remove, created, volume, remaining);
     }
   }
 
   private void checkNoLoss(
-      StorageStep.RemoveBricks remove,
+      BrickStep.RemoveBricks remove,
       VolumeRecord.Created created,
       GlusterVolume volume,
       List<BrickLocation> remaining) {

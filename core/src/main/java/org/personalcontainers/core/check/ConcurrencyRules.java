@@ -8,9 +8,9 @@ import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 
 /**
@@ -61,7 +61,7 @@ record ConcurrencyRules(ValidationContext context, ViolationCollector violations
   private static Iterable<?> locks(Step step) {
     return switch (step) {
       case WriteLedger(var entry) -> List.of(entry);
-      case StorageStep.PoolStep transaction -> List.of();
+      case PoolStep transaction -> List.of();
       case NodeStep nodeStep -> nodeStep.locks();
     };
   }
@@ -77,7 +77,7 @@ record ConcurrencyRules(ValidationContext context, ViolationCollector violations
   private void checkPool(List<Step> steps, List<AgentJob> jobs) {
     Optional<Step> first = Optional.empty();
     for (Step step : steps) {
-      if (step instanceof StorageStep.PoolStep) {
+      if (step instanceof PoolStep) {
         first.ifPresent(other ->
             violations.add(
                 PlanInvariant.TWO_POOL_OPERATIONS, step, "planned together with " + other));
@@ -89,7 +89,7 @@ record ConcurrencyRules(ValidationContext context, ViolationCollector violations
 
   private void checkPoolAgainstJobs(Step step, List<AgentJob> jobs) {
     for (AgentJob job : jobs) {
-      if (job.step() instanceof StorageStep.PoolStep && !job.step().equals(step)) {
+      if (job.step() instanceof PoolStep && !job.step().equals(step)) {
         violations.add(PlanInvariant.TWO_POOL_OPERATIONS, step, job.step() + " is already running");
       }
     }

@@ -12,6 +12,7 @@ import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
@@ -25,14 +26,14 @@ record IpRangeRules(ValidationContext context, ViolationCollector violations) {
 
   void check(List<Step> steps) {
     for (Step step : steps) {
-      if (step instanceof SwarmStep.InitSwarm init) {
+      if (step instanceof DaemonStep.InitSwarm init) {
         checkSwarmPool(init);
       }
     }
     checkMacvlans(steps);
   }
 
-  private void checkSwarmPool(SwarmStep.InitSwarm init) {
+  private void checkSwarmPool(DaemonStep.InitSwarm init) {
     for (NodeSpec node : context.spec().nodes().values()) {
       if (init.pool().contains(node.address())) {
         violations.add(

@@ -5,7 +5,6 @@ import static org.personalcontainers.core.check.PlanInvariant.PRECONDITION_NOT_M
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -16,11 +15,12 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Checks ledger entries: nothing is recorded twice, and nothing is recorded as created unless it

@@ -5,7 +5,6 @@ import static org.personalcontainers.core.check.PlanInvariant.CREATED_TWICE;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.ledger.VolumeRecord.BrickReplacement;
@@ -13,15 +12,21 @@ import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /**
  * Checks that the ledger lists a resource as pending before a step creates it, and that steps use
@@ -39,8 +44,8 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
 
   private void checkSwarm(SwarmStep step) {
     switch (step) {
-      case SwarmStep.InitSwarm init -> checkInit(init);
-      case SwarmStep.JoinSwarm join -> requireCreated(join, join.swarm());
+      case DaemonStep.InitSwarm init -> checkInit(init);
+      case DaemonStep.JoinSwarm join -> requireCreated(join, join.swarm());
       case SwarmStep.SetHeartbeat set -> requireCreated(set, set.swarm());
       case SwarmStep.CreateOverlay create -> requireCreated(create, create.swarm());
       case SwarmStep.CreateMacvlan create -> requireCreated(create, create.swarm());
@@ -53,7 +58,7 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private void checkInit(SwarmStep.InitSwarm init) {
+  private void checkInit(DaemonStep.InitSwarm init) {
     switch (context.ledger().swarm()) {
       case SwarmRecord.NotCreated notCreated -> notRecorded(init, "no swarm is pending");
       case SwarmRecord.Pending(var node) -> {
@@ -92,37 +97,37 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
 
   private void checkStorage(StorageStep step) {
     switch (step) {
-      case StorageStep.ProbePeer probe -> {
+      case PoolStep.ProbePeer probe -> {
         if (!context.isRecorded(probe.peer(), probe.expected())) {
           idMismatch(probe, "recorded for " + probe.peer() + ": " + recordedPeerId(probe));
         }
       }
-      case StorageStep.RestorePeer restore -> {
+      case GlusterdStep.RestorePeer restore -> {
         if (!context.isRecorded(restore.node(), restore.restored())) {
           idMismatch(restore, restore.node() + " is not recorded with this peer UUID");
         }
       }
-      case StorageStep.CompleteHandshake complete -> {
+      case GlusterdStep.CompleteHandshake complete -> {
         if (!context.isRecorded(complete.peer(), complete.expected())) {
           idMismatch(complete, complete.peer() + " is not recorded with this peer UUID");
         }
       }
       case StorageStep.CreateBrick createBrick -> checkCreateBrick(createBrick);
-      case StorageStep.CreateVolume create -> checkCreateVolume(create);
-      case StorageStep.DeleteIncompleteVolume delete -> checkDelete(delete);
-      case StorageStep.SetVolumeOptions set -> requireCreated(set, set.volume(), set.expected());
-      case StorageStep.StartVolume start -> requireCreated(start, start.volume(), start.expected());
-      case StorageStep.StartBrick start -> requireCreated(start, start.volume(), start.expected());
-      case StorageStep.HealVolume heal -> requireCreated(heal, heal.volume(), heal.expected());
-      case StorageStep.ReplaceBrick replace -> checkReplace(replace);
-      case StorageStep.AddBricks add -> requireCreated(add, add.volume(), add.expected());
-      case StorageStep.RemoveBricks remove ->
+      case VolumeStep.CreateVolume create -> checkCreateVolume(create);
+      case VolumeStep.DeleteIncompleteVolume delete -> checkDelete(delete);
+      case VolumeStep.SetVolumeOptions set -> requireCreated(set, set.volume(), set.expected());
+      case VolumeStep.StartVolume start -> requireCreated(start, start.volume(), start.expected());
+      case GlusterdStep.StartBrick start -> requireCreated(start, start.volume(), start.expected());
+      case VolumeStep.HealVolume heal -> requireCreated(heal, heal.volume(), heal.expected());
+      case BrickStep.ReplaceBrick replace -> checkReplace(replace);
+      case BrickStep.AddBricks add -> requireCreated(add, add.volume(), add.expected());
+      case BrickStep.RemoveBricks remove ->
           requireCreated(remove, remove.volume(), remove.expected());
       default -> {}
     }
   }
 
-  private Optional<PeerId> recordedPeerId(StorageStep.ProbePeer probe) {
+  private Optional<PeerId> recordedPeerId(PoolStep.ProbePeer probe) {
     return Optional.ofNullable(context.ledger().peers().get(probe.peer()));
   }
 
@@ -143,7 +148,7 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private void checkCreateVolume(StorageStep.CreateVolume create) {
+  private void checkCreateVolume(VolumeStep.CreateVolume create) {
     switch (context.ledger().volumes().get(create.volume())) {
       case null -> notRecorded(create, "no volume with this name is pending");
       case VolumeRecord.Pending(List<BrickLocation> bricks) -> {
@@ -159,7 +164,7 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
   }
 
   /** Only a pending volume can be deleted, because a created one might contain data. */
-  private void checkDelete(StorageStep.DeleteIncompleteVolume delete) {
+  private void checkDelete(VolumeStep.DeleteIncompleteVolume delete) {
     boolean pending =
         context.ledger().volumes().get(delete.volume()) instanceof VolumeRecord.Pending(var bricks)
             && bricks.contains(delete.emptyBrick())
@@ -170,7 +175,7 @@ record LedgerRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private void checkReplace(StorageStep.ReplaceBrick replace) {
+  private void checkReplace(BrickStep.ReplaceBrick replace) {
     requireCreated(replace, replace.volume(), replace.expected());
     if (context.ledger().volumes().get(replace.volume()) instanceof VolumeRecord.Created created
         && !created

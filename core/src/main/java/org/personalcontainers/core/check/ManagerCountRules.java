@@ -14,6 +14,8 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.SwarmStep;
 
@@ -55,10 +57,10 @@ final class ManagerCountRules {
   }
 
   private static boolean changesManagers(Step step) {
-    return step instanceof SwarmStep.InitSwarm
-        || step instanceof SwarmStep.PromoteNode
-        || step instanceof SwarmStep.DemoteNode
-        || (step instanceof SwarmStep.JoinSwarm join && join.role() == SwarmRole.MANAGER);
+    return step instanceof DaemonStep.InitSwarm
+        || step instanceof MemberStep.PromoteNode
+        || step instanceof MemberStep.DemoteNode
+        || (step instanceof DaemonStep.JoinSwarm join && join.role() == SwarmRole.MANAGER);
   }
 
   /**
@@ -97,8 +99,8 @@ final class ManagerCountRules {
   private void applyJob(AgentJob job) {
     boolean completed =
         job.step() instanceof SwarmStep swarmStep
-            && (swarmStep instanceof SwarmStep.InitSwarm
-                || swarmStep instanceof SwarmStep.JoinSwarm)
+            && (swarmStep instanceof DaemonStep.InitSwarm
+                || swarmStep instanceof DaemonStep.JoinSwarm)
             && (isMember(swarmStep.node()) || isManagerInView(swarmStep.node()));
     if (!completed) {
       apply(job.step());
@@ -128,15 +130,15 @@ final class ManagerCountRules {
   }
 
   private void apply(Step step) {
-    if (step instanceof SwarmStep.InitSwarm init) {
+    if (step instanceof DaemonStep.InitSwarm init) {
       joining.add(init.node());
-    } else if (step instanceof SwarmStep.JoinSwarm join && join.role() == SwarmRole.MANAGER) {
+    } else if (step instanceof DaemonStep.JoinSwarm join && join.role() == SwarmRole.MANAGER) {
       joining.add(join.node());
-    } else if (step instanceof SwarmStep.PromoteNode promote) {
+    } else if (step instanceof MemberStep.PromoteNode promote) {
       managers.add(promote.member());
-    } else if (step instanceof SwarmStep.DemoteNode demote) {
+    } else if (step instanceof MemberStep.DemoteNode demote) {
       managers.remove(demote.member());
-    } else if (step instanceof SwarmStep.LeaveSwarm leave && isUnknownToSwarm(leave)) {
+    } else if (step instanceof DaemonStep.LeaveSwarm leave && isUnknownToSwarm(leave)) {
       managers.remove(leave.expected());
     }
   }
@@ -144,7 +146,7 @@ final class ManagerCountRules {
   /**
    * Returns whether the node reports being a manager of the swarm but the swarm does not list it.
    */
-  private boolean isUnknownToSwarm(SwarmStep.LeaveSwarm leave) {
+  private boolean isUnknownToSwarm(DaemonStep.LeaveSwarm leave) {
     return context.swarm().filter(view -> view.node(leave.expected()).isEmpty()).isPresent();
   }
 
@@ -165,11 +167,11 @@ final class ManagerCountRules {
   }
 
   private boolean isRequiredDemotion(Step step) {
-    return step instanceof SwarmStep.DemoteNode demote
+    return step instanceof MemberStep.DemoteNode demote
         && (context.isRemoved(demote.name()) || isRolledBack(demote));
   }
 
-  private boolean isRolledBack(SwarmStep.DemoteNode demote) {
+  private boolean isRolledBack(MemberStep.DemoteNode demote) {
     return context
         .status(demote.name())
         .filter(status ->
@@ -190,12 +192,12 @@ final class ManagerCountRules {
   }
 
   private static boolean shrinks(List<Step> changes, int count, int desired) {
-    return count > desired && changes.stream().anyMatch(SwarmStep.DemoteNode.class::isInstance);
+    return count > desired && changes.stream().anyMatch(MemberStep.DemoteNode.class::isInstance);
   }
 
   private static boolean promotes(List<Step> changes, NodeName desired) {
-    return changes.getFirst() instanceof SwarmStep.PromoteNode promote
+    return changes.getFirst() instanceof MemberStep.PromoteNode promote
         ? promote.name().equals(desired)
-        : changes.getFirst() instanceof SwarmStep.JoinSwarm join && join.node().equals(desired);
+        : changes.getFirst() instanceof DaemonStep.JoinSwarm join && join.node().equals(desired);
   }
 }

@@ -3,18 +3,20 @@ package org.personalcontainers.core.check;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -22,8 +24,9 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep.StartJob;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Checks that jobs run only for running operations, that destructive jobs run only for approved
@@ -42,7 +45,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
     }
     switch (step) {
       case StartJob(_, _, BackgroundJob.UnmountVolume job) -> requireDeletion(step, job.volume());
-      case StorageStep.DeleteVolume delete -> requireDeletion(step, delete.volume());
+      case VolumeStep.DeleteVolume delete -> requireDeletion(step, delete.volume());
       case StartJob(_, _, BackgroundJob.DeleteBrick job) -> requireDeleted(step, job.volume());
       case WriteLedger(LedgerEntry.VolumeDeleted(VolumeName volume)) ->
           requireDeleted(step, volume);
@@ -54,7 +57,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
       case WriteLedger(LedgerEntry.BlockDeleted(var volume)) ->
           requireDataDeletion(step, new DataLocation.Block(volume));
       case StartJob(var node, _, BackgroundJob.CopyFiles(var from, var to, _)) ->
-          requireStoppedStack(step, new OperationTask.MoveData.Copy(node, from, to));
+          requireStoppedStack(step, new DataTask.MoveData.Copy(node, from, to));
       case StartJob(_, JobId id, BackgroundJob.Backup(BackupJob.RestorePart _, _)) ->
           requireRestore(step, id);
       case StartJob(var node, _, BackgroundJob.PowerOff job) -> requireShutdown(step, node, job);
@@ -63,7 +66,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
   }
 
   private void requireShutdown(Step step, NodeName node, BackgroundJob.PowerOff job) {
-    if (context.ledger().operations().running(OperationTask.ShutDown.class).stream()
+    if (context.ledger().operations().running(MaintenanceTask.ShutDown.class).stream()
         .noneMatch(task -> !task.isReversible() && job.bootId().equals(task.bootIds().get(node)))) {
       violations.add(PlanInvariant.NOT_IN_LEDGER, step, "no shutdown powers off the node");
     }
@@ -72,7 +75,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
   private void requireRestore(Step step, JobId id) {
     Operation operation = context.ledger().operations().get(id.operation()).orElse(null);
     if (operation == null
-        || !(operation.task() instanceof OperationTask.Backup(BackupAction.Restore restore, _))
+        || !(operation.task() instanceof WorkloadTask.Backup(BackupAction.Restore restore, _))
         || (restore.replaces() && !operation.approved())) {
       violations.add(PlanInvariant.UNAPPROVED, step, "no approved operation restores the data");
     } else if (restore.stack().filter(stack -> !isAbsent(stack)).isPresent()) {
@@ -92,7 +95,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
     if (context.ledger().operations().running().stream()
         .noneMatch(operation ->
             operation.approved()
-                && operation.task() instanceof OperationTask.DeleteData task
+                && operation.task() instanceof DataTask.DeleteData task
                 && task.locations().contains(location))) {
       violations.add(PlanInvariant.UNAPPROVED, step, "no approved operation deletes the data");
     }
@@ -102,10 +105,10 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
     }
   }
 
-  private void requireStoppedStack(Step step, OperationTask.MoveData.Copy copy) {
-    if (context.ledger().operations().running(OperationTask.MoveData.class).stream()
+  private void requireStoppedStack(Step step, DataTask.MoveData.Copy copy) {
+    if (context.ledger().operations().running(DataTask.MoveData.class).stream()
         .filter(task -> task.copies().contains(copy))
-        .filter(task -> task.phase() == OperationTask.DataTask.Phase.WORKING)
+        .filter(task -> task.phase() == DataTask.Phase.WORKING)
         .noneMatch(task -> isAbsent(task.stack()))) {
       violations.add(PlanInvariant.PRECONDITION_NOT_MET, step, "the stack may be running");
     }
@@ -134,7 +137,7 @@ record OperationRules(ValidationContext context, ViolationCollector violations) 
         .ledger()
         .operations()
         .runningOn(volume)
-        .filter(operation -> operation.task() instanceof OperationTask.DeleteVolume)
+        .filter(operation -> operation.task() instanceof VolumeTask.DeleteVolume)
         .filter(Operation::approved)
         .isEmpty()) {
       violations.add(PlanInvariant.UNAPPROVED, step, "no approved operation deletes the volume");

@@ -8,8 +8,8 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.step.StorageStep.ProbePeer;
+import org.personalcontainers.core.step.PoolStep.ProbePeer;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Checks that a pool member probes a standalone daemon, and that both have hosts entries and a

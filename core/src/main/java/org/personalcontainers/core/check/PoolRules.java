@@ -5,15 +5,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.PoolStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Checks Gluster pool transactions. During a partition, Gluster accepts commands on both sides and
@@ -24,7 +24,7 @@ record PoolRules(ValidationContext context, ViolationCollector violations) {
   /** In measurements, glusterd took 20 to 25 s to detect that a peer was cut off. */
   private static final Duration DISCONNECT_DETECTION_TIME = Duration.ofSeconds(25);
 
-  void check(StorageStep.PoolStep step, NodeStatus status) {
+  void check(PoolStep step, NodeStatus status) {
     Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", step);
     if (pool.isPresent()) {
       if (!isRejoiningEmpty(step, status)) {
@@ -38,13 +38,13 @@ record PoolRules(ValidationContext context, ViolationCollector violations) {
    * A daemon without peers and volumes only receives the pool's configuration and cannot overwrite
    * it.
    */
-  private boolean isRejoiningEmpty(StorageStep.PoolStep step, NodeStatus status) {
-    return step instanceof StorageStep.ProbePeer probe
+  private boolean isRejoiningEmpty(PoolStep step, NodeStatus status) {
+    return step instanceof PoolStep.ProbePeer probe
         && PeerProbeRules.isRejoin(context, probe, status)
         && status.volumes().ifKnown().filter(volumes -> volumes.isEmpty()).isPresent();
   }
 
-  private void checkQuorum(StorageStep.PoolStep step, GlusterPool pool) {
+  private void checkQuorum(PoolStep step, GlusterPool pool) {
     Set<PeerId> members = members(pool);
     int connected = connected(pool);
     if (2 * connected <= members.size()) {
@@ -84,7 +84,7 @@ record PoolRules(ValidationContext context, ViolationCollector violations) {
     return connected;
   }
 
-  private void checkUnreachablePeers(StorageStep.PoolStep step, GlusterPool pool) {
+  private void checkUnreachablePeers(PoolStep step, GlusterPool pool) {
     for (Map.Entry<NodeName, Observation> entry : context.observations()) {
       if (entry.getValue()
               instanceof Observation.Unreachable(var reason, Duration unreachableFor, _)

@@ -1,22 +1,23 @@
 package org.personalcontainers.core.check;
 
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Checks that the swarm managers keep quorum after a demotion, and a volume after a brick
@@ -25,17 +26,17 @@ import org.personalcontainers.core.step.SwarmStep;
  */
 record QuorumPreservationRules(ValidationContext context, ViolationCollector violations) {
   void check(Step step) {
-    if (step instanceof SwarmStep.DemoteNode demote) {
+    if (step instanceof MemberStep.DemoteNode demote) {
       context.swarm().ifPresent(view -> checkDemotion(demote, view));
-    } else if (step instanceof SwarmStep.LeaveSwarm leave) {
+    } else if (step instanceof DaemonStep.LeaveSwarm leave) {
       checkLeave(leave);
-    } else if (step instanceof StorageStep.ReplaceBrick replace) {
+    } else if (step instanceof BrickStep.ReplaceBrick replace) {
       new ReplicaRules(context, violations).check(replace);
     }
   }
 
   /** After a demotion, quorum is based on one manager fewer. */
-  private void checkDemotion(SwarmStep.DemoteNode demote, SwarmStatus view) {
+  private void checkDemotion(MemberStep.DemoteNode demote, SwarmStatus view) {
     if (view.node(demote.member()).filter(this::isStaleMember).isPresent()) {
       return;
     }
@@ -60,7 +61,7 @@ record QuorumPreservationRules(ValidationContext context, ViolationCollector vio
   }
 
   /** A manager that leaves without a demotion still counts toward the quorum size. */
-  private void checkLeave(SwarmStep.LeaveSwarm leave) {
+  private void checkLeave(DaemonStep.LeaveSwarm leave) {
     Optional<SwarmStatus> view = context.swarm();
     if (view.isEmpty()) {
       checkLeaveWithoutView(leave);
@@ -72,14 +73,14 @@ record QuorumPreservationRules(ValidationContext context, ViolationCollector vio
     }
   }
 
-  private void checkLeaveWithoutView(SwarmStep.LeaveSwarm leave) {
+  private void checkLeaveWithoutView(DaemonStep.LeaveSwarm leave) {
     if (context.swarmId().isPresent() && !isInOtherSwarm(leave)) {
       unsafe(
           leave, "the swarm status is unknown, and " + leave.node() + " might be a swarm manager");
     }
   }
 
-  private boolean isInOtherSwarm(SwarmStep.LeaveSwarm leave) {
+  private boolean isInOtherSwarm(DaemonStep.LeaveSwarm leave) {
     Optional<NodeStatus> status = context.status(leave.node());
     return status.isPresent()
         && status.get().swarm()
@@ -141,7 +142,7 @@ record QuorumPreservationRules(ValidationContext context, ViolationCollector vio
    * one peer with quorum must confirm this, and no such peer may contradict it.
    */
   private record ReplicaRules(ValidationContext context, ViolationCollector violations) {
-    void check(StorageStep.ReplaceBrick replace) {
+    void check(BrickStep.ReplaceBrick replace) {
       Optional<PeerId> peer =
           Optional.ofNullable(context.ledger().peers().get(replace.oldBrick().node()));
       boolean confirmed = false;

@@ -4,23 +4,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.operation.OperationTask.RecoverCluster;
+import org.personalcontainers.core.operation.ClusterTask.RecoverCluster;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Checks that forced steps run only under a recovery, and that lost nodes return only when reset.
  */
 record RecoveryRules(ValidationContext context, ViolationCollector violations) {
-  void check(SwarmStep.ForceNewSwarm force) {
+  void check(DaemonStep.ForceNewSwarm force) {
     if (requireRecovery(force)
         .filter(task -> !task.survivors().getFirst().equals(force.node()))
         .isPresent()) {
@@ -35,7 +36,7 @@ record RecoveryRules(ValidationContext context, ViolationCollector violations) {
   }
 
   /** {@link BrickSetRules} checks that a verified copy remains. */
-  void check(StorageStep.RemoveBricks remove, Predicate<BrickLocation> isCopy) {
+  void check(BrickStep.RemoveBricks remove, Predicate<BrickLocation> isCopy) {
     Set<NodeName> lost =
         requireRecovery(remove).<Set<NodeName>>map(RecoverCluster::lostNodes).orElse(Set.of());
     for (BrickLocation brick : remove.bricks()) {
@@ -57,7 +58,7 @@ record RecoveryRules(ValidationContext context, ViolationCollector violations) {
     return recovery;
   }
 
-  void check(StorageStep.ResetLostNode reset) {
+  void check(GlusterdStep.ResetLostNode reset) {
     if (!context.ledger().lostNodes().contains(reset.node())) {
       violations.add(PlanInvariant.NOT_IN_LEDGER, reset, reset.node() + " is not a lost node");
     }

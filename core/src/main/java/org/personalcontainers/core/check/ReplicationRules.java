@@ -4,26 +4,28 @@ import static org.personalcontainers.core.check.PlanInvariant.ID_MISMATCH;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Checks the steps that turn a local volume into a replicated one. */
 record ReplicationRules(ValidationContext context, ViolationCollector violations) {
-  void check(StorageStep.ConvertDirectory step, NodeStatus status) {
+  void check(VolumeStep.ConvertDirectory step, NodeStatus status) {
     violations.requireKnown(status.volumes(), "volume list", step);
     if (!sourceDirectory(step.volume(), step.node()).equals(Optional.of(step.directory()))) {
       violations.add(
@@ -53,19 +55,19 @@ record ReplicationRules(ValidationContext context, ViolationCollector violations
     }
   }
 
-  void check(StorageStep.UnmountDirectory step) {
+  void check(MountStep.UnmountDirectory step) {
     requireReplaced(step, step.volume(), step.directory());
   }
 
   /** No client may use the volume while containers write to its brick directly. */
-  void check(StorageStep.SwitchMount step, boolean isStarted) {
+  void check(MountStep.SwitchMount step, boolean isStarted) {
     requireReplaced(step, step.volume(), step.directory());
     if (!isStarted) {
       violations.add(PlanInvariant.INVALID_MOUNT, step, "the volume is not started");
     }
     MountStatus.Source volume = new MountStatus.Source.Volume(step.volume());
     task(step.volume())
-        .map(OperationTask.ReplicateVolume::source)
+        .map(VolumeTask.ReplicateVolume::source)
         .filter(source -> !source.equals(step.node()))
         .filter(source ->
             context
@@ -118,13 +120,13 @@ record ReplicationRules(ValidationContext context, ViolationCollector violations
         : Optional.empty();
   }
 
-  private Optional<OperationTask.ReplicateVolume> task(VolumeName volume) {
+  private Optional<VolumeTask.ReplicateVolume> task(VolumeName volume) {
     return context
         .ledger()
         .operations()
         .runningOn(volume)
         .map(Operation::task)
-        .filter(OperationTask.ReplicateVolume.class::isInstance)
-        .map(OperationTask.ReplicateVolume.class::cast);
+        .filter(VolumeTask.ReplicateVolume.class::isInstance)
+        .map(VolumeTask.ReplicateVolume.class::cast);
   }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -16,11 +15,17 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.GlusterdStep;
+import org.personalcontainers.core.step.MountStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Checks that storage steps match the observed state and IDs. */
 final class StorageRules {
@@ -36,79 +41,78 @@ final class StorageRules {
 
   void check(StorageStep step, NodeStatus status) {
     switch (step) {
-      case StorageStep.PoolStep transaction -> checkPool(transaction, status);
-      case StorageStep.ResetLostNode reset -> new RecoveryRules(context, violations).check(reset);
-      case StorageStep.RestorePeer restore -> checkRestore(restore, status);
-      case StorageStep.ResetPeer reset ->
+      case PoolStep transaction -> checkPool(transaction, status);
+      case GlusterdStep.ResetLostNode reset -> new RecoveryRules(context, violations).check(reset);
+      case GlusterdStep.RestorePeer restore -> checkRestore(restore, status);
+      case GlusterdStep.ResetPeer reset ->
           new PeerResetRules(context, violations).check(reset, status);
-      case StorageStep.CompleteHandshake complete -> checkHandshake(complete, status);
+      case GlusterdStep.CompleteHandshake complete -> checkHandshake(complete, status);
       case StorageStep.CreateBrick createBrick ->
           bricks.checkNew(createBrick, createBrick.volume(), createBrick.location());
-      case StorageStep.StartBrick start ->
+      case GlusterdStep.StartBrick start ->
           violations.requireKnown(status.bricks(), "brick status", start);
-      case StorageStep.MountVolume mount -> checkMount(mount, status);
-      case StorageStep.UnmountDirectory unmount ->
+      case MountStep.MountVolume mount -> checkMount(mount, status);
+      case MountStep.UnmountDirectory unmount ->
           new ReplicationRules(context, violations).check(unmount);
-      case StorageStep.SwitchMount change ->
+      case MountStep.SwitchMount change ->
           new ReplicationRules(context, violations).check(change, isStarted(change.volume()));
-      case StorageStep.AdoptMount adopt ->
+      case MountStep.AdoptMount adopt ->
           checkAdoption(
               adopt,
               status,
               adopt.mountPoint(),
               new MountStatus.Source.Volume(adopt.volume()),
               MountStatus.Adoption.UNMANAGED);
-      case StorageStep.CompleteAdoption complete ->
+      case MountStep.CompleteAdoption complete ->
           checkAdoption(
               complete,
               status,
               complete.mountPoint(),
               new MountStatus.Source.Volume(complete.volume()),
               MountStatus.Adoption.UNIT_INSTALLED);
-      case StorageStep.CreateDirectories directories -> checkDirectories(directories, status);
+      case MountStep.CreateDirectories directories -> checkDirectories(directories, status);
     }
   }
 
-  private void checkPool(StorageStep.PoolStep step, NodeStatus status) {
+  private void checkPool(PoolStep step, NodeStatus status) {
     new PoolRules(context, violations).check(step, status);
     switch (step) {
-      case StorageStep.ProbePeer probe ->
-          new PeerProbeRules(context, violations).check(probe, status);
-      case StorageStep.CreateVolume create -> checkCreate(create, status);
-      case StorageStep.ConvertDirectory convert ->
+      case PoolStep.ProbePeer probe -> new PeerProbeRules(context, violations).check(probe, status);
+      case VolumeStep.CreateVolume create -> checkCreate(create, status);
+      case VolumeStep.ConvertDirectory convert ->
           new ReplicationRules(context, violations).check(convert, status);
-      case StorageStep.DeleteIncompleteVolume delete -> checkDelete(delete, status);
-      case StorageStep.DeleteVolume delete ->
+      case VolumeStep.DeleteIncompleteVolume delete -> checkDelete(delete, status);
+      case VolumeStep.DeleteVolume delete ->
           requireVolume(delete, status, delete.volume(), delete.expected());
-      case StorageStep.SetVolumeOptions set ->
+      case VolumeStep.SetVolumeOptions set ->
           requireVolume(set, status, set.volume(), set.expected());
-      case StorageStep.StartVolume start ->
+      case VolumeStep.StartVolume start ->
           requireVolume(start, status, start.volume(), start.expected());
-      case StorageStep.HealVolume heal ->
+      case VolumeStep.HealVolume heal ->
           requireVolume(heal, status, heal.volume(), heal.expected());
-      case StorageStep.AddBricks add -> {
+      case BrickStep.AddBricks add -> {
         requireVolume(add, status, add.volume(), add.expected());
         new BrickSetRules(context, violations).check(add);
       }
-      case StorageStep.RemoveBricks remove -> {
+      case BrickStep.RemoveBricks remove -> {
         requireVolume(remove, status, remove.volume(), remove.expected());
         new BrickSetRules(context, violations).check(remove, status);
       }
-      case StorageStep.DetachPeer detach ->
+      case PoolStep.DetachPeer detach ->
           new BrickSetRules(context, violations)
               .checkDetach(detach, detach.peer(), detach.expected());
-      case StorageStep.ReplaceBrick replace -> {
+      case BrickStep.ReplaceBrick replace -> {
         requireVolume(replace, status, replace.volume(), replace.expected());
         bricks.checkUnused(replace, replace.volume(), replace.newBrick());
         bricks.checkLost(replace, replace.volume(), replace.oldBrick());
-        if (replace.loss() == StorageStep.ReplaceBrick.Loss.NONE) {
+        if (replace.loss() == BrickStep.ReplaceBrick.Loss.NONE) {
           bricks.checkBlank(replace, replace.volume(), replace.oldBrick());
         }
       }
     }
   }
 
-  private void checkCreate(StorageStep.CreateVolume create, NodeStatus status) {
+  private void checkCreate(VolumeStep.CreateVolume create, NodeStatus status) {
     violations.requireKnown(status.volumes(), "volume list", create);
     for (NodeStatus reporter : context.statuses()) {
       if (ValidationContext.volume(reporter, create.volume()).isPresent()) {
@@ -121,7 +125,7 @@ final class StorageRules {
     }
   }
 
-  private void checkDelete(StorageStep.DeleteIncompleteVolume delete, NodeStatus status) {
+  private void checkDelete(VolumeStep.DeleteIncompleteVolume delete, NodeStatus status) {
     requireVolume(delete, status, delete.volume(), delete.expected());
     bricks.checkUnused(delete, delete.volume(), delete.emptyBrick());
     if (ValidationContext.volume(status, delete.volume())
@@ -149,7 +153,7 @@ final class StorageRules {
   /**
    * Only an interrupted handshake can be completed, not one that was rejected or is in progress.
    */
-  private void checkHandshake(StorageStep.CompleteHandshake complete, NodeStatus status) {
+  private void checkHandshake(GlusterdStep.CompleteHandshake complete, NodeStatus status) {
     Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", complete);
     boolean interrupted =
         pool.map(reported -> reported.peers().get(complete.expected()))
@@ -164,7 +168,7 @@ final class StorageRules {
   }
 
   /** Only a daemon without peers and volumes can change its UUID. */
-  private void checkRestore(StorageStep.RestorePeer restore, NodeStatus status) {
+  private void checkRestore(GlusterdStep.RestorePeer restore, NodeStatus status) {
     Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", restore);
     if (pool.isPresent() && !pool.get().self().equals(restore.found())) {
       violations.add(ID_MISMATCH, restore, "its peer UUID is " + pool.get().self());
@@ -178,7 +182,7 @@ final class StorageRules {
     }
   }
 
-  private void checkMount(StorageStep.MountVolume mount, NodeStatus status) {
+  private void checkMount(MountStep.MountVolume mount, NodeStatus status) {
     violations
         .requireKnown(status.mounts(), "mount status", mount)
         .map(mounts -> mounts.get(mount.mountPoint()))
@@ -240,7 +244,7 @@ final class StorageRules {
     return location != null && location.path().equals(path) && context.isCreated(volume, location);
   }
 
-  private void checkDirectories(StorageStep.CreateDirectories directories, NodeStatus status) {
+  private void checkDirectories(MountStep.CreateDirectories directories, NodeStatus status) {
     Optional<SortedMap<HostPath, MountStatus>> mounts =
         violations.requireKnown(status.mounts(), "mount status", directories);
     if (mounts.isPresent() && !isMounted(mounts.get(), directories)) {
@@ -252,7 +256,7 @@ final class StorageRules {
   }
 
   private boolean isMounted(
-      SortedMap<HostPath, MountStatus> mounts, StorageStep.CreateDirectories directories) {
+      SortedMap<HostPath, MountStatus> mounts, MountStep.CreateDirectories directories) {
     return mounts.get(directories.mountPoint())
             instanceof MountStatus(MountStatus.Source source, var health, _, _)
         && health == MountStatus.Health.RESPONSIVE
@@ -269,7 +273,7 @@ final class StorageRules {
    * same volumes.
    */
   private record PeerResetRules(ValidationContext context, ViolationCollector violations) {
-    void check(StorageStep.ResetPeer reset, NodeStatus status) {
+    void check(GlusterdStep.ResetPeer reset, NodeStatus status) {
       Optional<GlusterPool> pool = violations.requireKnown(status.pool(), "pool status", reset);
       if (pool.isPresent()) {
         checkPool(reset, pool.get());
@@ -286,7 +290,7 @@ final class StorageRules {
       }
     }
 
-    private void checkPool(StorageStep.ResetPeer reset, GlusterPool pool) {
+    private void checkPool(GlusterdStep.ResetPeer reset, GlusterPool pool) {
       if (!pool.self().equals(reset.expected())) {
         violations.add(ID_MISMATCH, reset, "its peer UUID is " + pool.self());
       }

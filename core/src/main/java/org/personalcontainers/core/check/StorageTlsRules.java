@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
@@ -60,7 +61,7 @@ record StorageTlsRules(ValidationContext context, ViolationCollector violations)
   }
 
   private boolean isSwitchRunning(boolean enabled) {
-    OperationTask task = new OperationTask.SwitchStorageTls(enabled);
+    OperationTask task = new ClusterTask.SwitchStorageTls(enabled);
     return context.ledger().operations().running().stream().anyMatch(it -> it.task().equals(task));
   }
 }

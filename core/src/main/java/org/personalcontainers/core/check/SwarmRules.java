@@ -13,32 +13,34 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Checks that swarm steps match the observed state and IDs. */
 record SwarmRules(ValidationContext context, ViolationCollector violations) {
   void check(SwarmStep step, NodeStatus status) {
     switch (step) {
-      case SwarmStep.InitSwarm init -> checkEnter(init, status);
-      case SwarmStep.JoinSwarm join -> checkJoin(join, status);
-      case SwarmStep.AbandonJoin abandon ->
+      case DaemonStep.InitSwarm init -> checkEnter(init, status);
+      case DaemonStep.JoinSwarm join -> checkJoin(join, status);
+      case DaemonStep.AbandonJoin abandon ->
           requireMembership(abandon, status, SwarmMembership.Pending.class);
-      case SwarmStep.LeaveSwarm leave -> checkLeave(leave, status);
-      case SwarmStep.ForceNewSwarm force -> new RecoveryRules(context, violations).check(force);
-      case SwarmStep.RestartDocker restart ->
+      case DaemonStep.LeaveSwarm leave -> checkLeave(leave, status);
+      case DaemonStep.ForceNewSwarm force -> new RecoveryRules(context, violations).check(force);
+      case DaemonStep.RestartDocker restart ->
           requireMembership(restart, status, SwarmMembership.ClockSkew.class);
       case SwarmStep.SetHeartbeat set -> checkHeartbeat(set, status);
-      case SwarmStep.LabelNode label ->
+      case MemberStep.LabelNode label ->
           requireView(label, status).ifPresent(view -> checkLabels(label, view));
-      case SwarmStep.SetAvailability set ->
+      case MemberStep.SetAvailability set ->
           requireMember(set, status, set.member(), set.name(), set.version());
-      case SwarmStep.PromoteNode promote ->
+      case MemberStep.PromoteNode promote ->
           requireMember(promote, status, promote.member(), promote.name(), promote.version())
               .ifPresent(node -> checkPromotion(promote, node));
-      case SwarmStep.DemoteNode demote ->
+      case MemberStep.DemoteNode demote ->
           requireMember(demote, status, demote.member(), demote.name(), demote.version())
               .ifPresent(node -> requireRole(demote, node, SwarmRole.MANAGER));
-      case SwarmStep.RemoveMember remove ->
+      case MemberStep.RemoveMember remove ->
           requireMember(remove, status, remove.member(), remove.name(), remove.version())
               .ifPresent(node -> checkRemoval(remove, node));
       case SwarmStep.CreateOverlay create -> checkNetwork(create, status, create.network().name());
@@ -71,7 +73,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private void checkJoin(SwarmStep.JoinSwarm join, NodeStatus status) {
+  private void checkJoin(DaemonStep.JoinSwarm join, NodeStatus status) {
     checkEnter(join, status);
     Optional<NodeStatus> via = context.status(join.via());
     if (via.isEmpty() || context.ownSwarm(via.get()).isEmpty()) {
@@ -79,7 +81,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private void checkLeave(SwarmStep.LeaveSwarm leave, NodeStatus status) {
+  private void checkLeave(DaemonStep.LeaveSwarm leave, NodeStatus status) {
     Optional<SwarmMembership> membership =
         violations.requireKnown(status.swarm(), "swarm membership", leave);
     if (membership.isPresent()
@@ -90,7 +92,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private void checkLabels(SwarmStep.LabelNode label, SwarmStatus view) {
+  private void checkLabels(MemberStep.LabelNode label, SwarmStatus view) {
     if (view.node(label.member())
         .filter(
             node -> node.hostname().equals(label.name()) && node.labels().equals(label.expected()))
@@ -157,7 +159,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
   }
 
   /** If a node's demotion is still in progress, Docker takes half a minute to promote it again. */
-  private void checkPromotion(SwarmStep.PromoteNode promote, SwarmNode member) {
+  private void checkPromotion(MemberStep.PromoteNode promote, SwarmNode member) {
     requireRole(promote, member, SwarmRole.WORKER);
     boolean reportsManager =
         context
@@ -184,7 +186,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     return ready > managers / 2;
   }
 
-  private void checkRemoval(SwarmStep.RemoveMember remove, SwarmNode member) {
+  private void checkRemoval(MemberStep.RemoveMember remove, SwarmNode member) {
     if (member.role() == SwarmRole.MANAGER) {
       tooEarly(remove, "it is a manager");
     }
@@ -206,7 +208,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
   }
 
   /** For a node that the operator has removed, it is enough that its tasks are stopping. */
-  private void checkRemovalByOperator(SwarmStep.RemoveMember remove, SwarmNode member) {
+  private void checkRemovalByOperator(MemberStep.RemoveMember remove, SwarmNode member) {
     if (!member.isDown() && member.availability() != Availability.DRAIN) {
       tooEarly(remove, "it is neither down nor drained");
     }
@@ -216,7 +218,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
    * A pending join or a clock error is inconclusive, because the node can still return as that
    * member.
    */
-  private boolean reportsOtherId(NodeName node, SwarmStep.RemoveMember remove) {
+  private boolean reportsOtherId(NodeName node, MemberStep.RemoveMember remove) {
     Optional<NodeStatus> status = context.status(node);
     return status.isPresent()
         && status.get().swarm() instanceof Fact.Known<SwarmMembership>(SwarmMembership membership)
@@ -250,7 +252,7 @@ record SwarmRules(ValidationContext context, ViolationCollector violations) {
     }
   }
 
-  private void tooEarly(SwarmStep.RemoveMember remove, String message) {
+  private void tooEarly(MemberStep.RemoveMember remove, String message) {
     violations.add(PlanInvariant.REMOVED_TOO_EARLY, remove, remove.name() + ": " + message);
   }
 

@@ -5,7 +5,6 @@ import static org.personalcontainers.core.check.PlanInvariant.NOT_IN_SPEC;
 import java.util.Optional;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.IngressNetworks;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.FirewallMode;
@@ -16,11 +15,19 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.MountStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Checks that steps only touch resources that are in the spec. */
 record UnmanagedResourceRules(ValidationContext context, ViolationCollector violations) {
@@ -120,18 +127,18 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   private void checkSwarm(SwarmStep step) {
     requireNode(step, step.node());
     switch (step) {
-      case SwarmStep.JoinSwarm join -> requireNode(step, join.via());
-      case SwarmStep.LabelNode label -> requireNode(step, label.name());
-      case SwarmStep.SetAvailability set -> {
+      case DaemonStep.JoinSwarm join -> requireNode(step, join.via());
+      case MemberStep.LabelNode label -> requireNode(step, label.name());
+      case MemberStep.SetAvailability set -> {
         if (set.availability() == Availability.DRAIN) {
           requireMember(step, set.name());
         } else {
           requireNode(step, set.name());
         }
       }
-      case SwarmStep.PromoteNode promote -> requireNode(step, promote.name());
-      case SwarmStep.DemoteNode demote -> requireMember(step, demote.name(), demote.member());
-      case SwarmStep.RemoveMember remove -> requireMember(step, remove.name(), remove.member());
+      case MemberStep.PromoteNode promote -> requireNode(step, promote.name());
+      case MemberStep.DemoteNode demote -> requireMember(step, demote.name(), demote.member());
+      case MemberStep.RemoveMember remove -> requireMember(step, remove.name(), remove.member());
       case SwarmStep.CreateOverlay create -> requireNetwork(step, create.network().name());
       case SwarmStep.CreateMacvlanRange create -> {
         if (context.macvlanSpec(create).isEmpty()) {
@@ -161,33 +168,33 @@ record UnmanagedResourceRules(ValidationContext context, ViolationCollector viol
   private void checkStorage(StorageStep step) {
     requireNode(step, step.node());
     switch (step) {
-      case StorageStep.ProbePeer probe -> requireNode(step, probe.peer());
+      case PoolStep.ProbePeer probe -> requireNode(step, probe.peer());
       case StorageStep.CreateBrick createBrick -> requireVolume(step, createBrick.volume());
-      case StorageStep.CreateVolume create -> {
+      case VolumeStep.CreateVolume create -> {
         requireVolume(step, create.volume());
         for (BrickLocation brick : create.bricks()) {
           requireNode(step, brick.node());
         }
       }
-      case StorageStep.DeleteIncompleteVolume delete -> requireVolume(step, delete.volume());
-      case StorageStep.SetVolumeOptions set -> requireVolume(step, set.volume());
-      case StorageStep.StartVolume start -> requireVolume(step, start.volume());
-      case StorageStep.StartBrick start -> requireVolume(step, start.volume());
-      case StorageStep.ReplaceBrick replace -> {
+      case VolumeStep.DeleteIncompleteVolume delete -> requireVolume(step, delete.volume());
+      case VolumeStep.SetVolumeOptions set -> requireVolume(step, set.volume());
+      case VolumeStep.StartVolume start -> requireVolume(step, start.volume());
+      case GlusterdStep.StartBrick start -> requireVolume(step, start.volume());
+      case BrickStep.ReplaceBrick replace -> {
         requireVolume(step, replace.volume());
         requireNode(step, replace.newBrick().node());
       }
-      case StorageStep.HealVolume heal -> requireVolume(step, heal.volume());
-      case StorageStep.AddBricks add -> {
+      case VolumeStep.HealVolume heal -> requireVolume(step, heal.volume());
+      case BrickStep.AddBricks add -> {
         requireVolume(step, add.volume());
         add.bricks().forEach(brick -> requireNode(step, brick.node()));
       }
-      case StorageStep.RemoveBricks remove -> requireVolume(step, remove.volume());
-      case StorageStep.DetachPeer detach -> requireMember(step, detach.peer());
-      case StorageStep.MountVolume mount -> requireVolume(step, mount.volume());
-      case StorageStep.AdoptMount adopt -> requireVolume(step, adopt.volume());
-      case StorageStep.CompleteAdoption complete -> requireVolume(step, complete.volume());
-      case StorageStep.CreateDirectories directories -> requireVolume(step, directories.volume());
+      case BrickStep.RemoveBricks remove -> requireVolume(step, remove.volume());
+      case PoolStep.DetachPeer detach -> requireMember(step, detach.peer());
+      case MountStep.MountVolume mount -> requireVolume(step, mount.volume());
+      case MountStep.AdoptMount adopt -> requireVolume(step, adopt.volume());
+      case MountStep.CompleteAdoption complete -> requireVolume(step, complete.volume());
+      case MountStep.CreateDirectories directories -> requireVolume(step, directories.volume());
       default -> {}
     }
   }

@@ -11,7 +11,6 @@ import java.util.SortedSet;
 import java.util.function.Function;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.AgentJob;
@@ -30,13 +29,14 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * The validator's view of the planning input. It is derived from the raw records and reuses none of

@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.Subnet;
@@ -22,6 +21,7 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Checks the configuration of one machine. On a machine that has not joined, a check fails only if

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.SurvivingBricks;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * What the recovery from lost nodes does with one Gluster volume.

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.ledger;
 
 import java.util.List;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * The unfinished changes to the bricks of a volume.

@@ -10,8 +10,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.personalcontainers.core.operation.BlockVolumeTask;
+import org.personalcontainers.core.operation.ClusterTask;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.MaintenanceTask;
+import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
@@ -19,7 +26,8 @@ import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Records the resources that must never be created twice, and the operator's approvals. It is
@@ -142,7 +150,7 @@ public record Ledger(
    * Returns whether an operation keeps the volumes unmounted in order to change the TLS setting.
    */
   public boolean isSwitchingStorageTls() {
-    OperationTask task = new OperationTask.SwitchStorageTls(!usesStorageTls());
+    OperationTask task = new ClusterTask.SwitchStorageTls(!usesStorageTls());
     return operations.running().stream().anyMatch(operation -> operation.task().equals(task));
   }
 
@@ -319,5 +327,52 @@ public record Ledger(
     private Optional<StorageTlsRecord> storageTls = storageTls();
     private Optional<SortedSet<NodeName>> lost = lost();
     private Optional<BlockLedger> blockVolumes = blockVolumes();
+  }
+
+  /**
+   * Returns whether the user can cancel the task now. Canceling stops its jobs and undoes nothing.
+   */
+  public boolean canCancel(OperationTask running) {
+    return switch (running) {
+      case VolumeTask.HealFiles _,
+          VolumeTask.ResolveSplitBrain _,
+          VolumeTask.DeleteVolume _,
+          VolumeTask.ChangeBricks _,
+          MaintenanceTask.ReplaceNode _ ->
+          true;
+      case BlockVolumeTask.MoveBlockVolume _,
+          DataTask _,
+          WorkloadTask.Backup _,
+          WorkloadTask.Rebalance _,
+          BlockVolumeTask.VerifyCopies _ ->
+          true;
+      case BlockVolumeTask.PrepareVolume _, WorkloadTask.PullImages _ -> true;
+      case MaintenanceTask.ShutDown task -> task.isReversible();
+      case MaintenanceTask.MaintainNodes task ->
+          task.phase() != MaintenanceTask.MaintainNodes.Phase.INSTALL;
+      case VolumeTask.ReplicateVolume task ->
+          volumes().get(task.name()) instanceof VolumeRecord.Local;
+      // In the last phase, canceling only starts the services without waiting for all mounts.
+      case ClusterTask.SwitchStorageTls task -> usesStorageTls() == task.enabled();
+      case ClusterTask.RecoverCluster _ -> false;
+      // It must delete its volume. Each of its checks has a time limit.
+      case ClusterTask.SelfTest _ -> false;
+    };
+  }
+
+  /**
+   * Returns the task of the volume's latest replication, unless it has succeeded or was canceled.
+   */
+  public Optional<VolumeTask.ReplicateVolume> unfinishedReplication(VolumeName volume) {
+    return operations().unfinished().reversed().stream()
+        .filter(operation ->
+            operation.task() instanceof VolumeTask.ReplicateVolume task
+                && task.name().equals(volume))
+        .findFirst()
+        .filter(operation ->
+            operation.isRunning()
+                || (operation.state() == Operation.State.FAILED
+                    && volumes().get(volume) instanceof VolumeRecord.Created))
+        .map(operation -> (VolumeTask.ReplicateVolume) operation.task());
   }
 }

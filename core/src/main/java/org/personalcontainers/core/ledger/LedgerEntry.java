@@ -3,6 +3,7 @@ package org.personalcontainers.core.ledger;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
@@ -15,9 +16,10 @@ import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /**
  * A change to the ledger. A resource is recorded as pending before the step that creates it is
@@ -34,8 +36,7 @@ public sealed interface LedgerEntry {
   record OperationApproved(OperationId id, String consequence) implements LedgerEntry {}
 
   /** The operation enters its next phase. */
-  record OperationAdvanced(OperationId id, OperationTask.DataTask.Phase phase)
-      implements LedgerEntry {}
+  record OperationAdvanced(OperationId id, DataTask.Phase phase) implements LedgerEntry {}
 
   /** The next job of a backup operation has succeeded or failed. */
   record JobFinished(JobId job, JobStatus outcome) implements LedgerEntry {}

@@ -7,11 +7,14 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.personalcontainers.core.operation.BackupProgress;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Applies an entry to a ledger if it is a valid transition from the ledger's current state. */
 public final class LedgerWriter {
@@ -34,8 +37,7 @@ public final class LedgerWriter {
       case LedgerEntry.OperationApproved approved ->
           updateOperation(ledger, approved.id(), Operation::withApproval);
       case LedgerEntry.OperationAdvanced(var id, var phase) ->
-          ledger.operations().get(id).map(Operation::task).orElse(null)
-                      instanceof OperationTask.DataTask task
+          ledger.operations().get(id).map(Operation::task).orElse(null) instanceof DataTask task
                   && task.phase().compareTo(phase) < 0
               ? updateOperation(ledger, id, running -> running.withTask(task.withPhase(phase)))
               : rejected("operation " + id + " is in another phase");
@@ -85,11 +87,11 @@ public final class LedgerWriter {
   private static Outcome recordJob(Ledger ledger, LedgerEntry.JobFinished entry) {
     OperationId id = entry.job().operation();
     if (ledger.operations().get(id).map(Operation::task).orElse(null)
-            instanceof OperationTask.Backup task
+            instanceof WorkloadTask.Backup task
         && task.progress().flatMap(BackupProgress::next).isPresent()
         && task.jobName().equals(entry.job().name())) {
       var next =
-          new OperationTask.Backup(
+          new WorkloadTask.Backup(
               task.action(), task.progress().map(it -> it.with(entry.outcome())));
       return updateOperation(ledger, id, running -> running.withTask(next));
     }

@@ -6,7 +6,8 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** The creation state of a volume. */
 public sealed interface VolumeRecord {

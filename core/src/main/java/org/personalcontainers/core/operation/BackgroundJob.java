@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.IntStream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * A long-running program that an agent runs for an operation. It must be safe to run again after it
@@ -262,7 +262,10 @@ public sealed interface BackgroundJob {
    * @param version the version of Personal Containers; empty for the newest one
    */
   record UpgradePackages(
-      OperationTask.MaintainNodes.Work work, Optional<String> version, int schema, boolean installs)
+      MaintenanceTask.MaintainNodes.Work work,
+      Optional<String> version,
+      int schema,
+      boolean installs)
       implements BackgroundJob {
     @Override
     public String description() {

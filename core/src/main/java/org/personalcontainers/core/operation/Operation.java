@@ -51,7 +51,7 @@ public record Operation(
         && task.scope().equals(earlier.task.scope())
         && (task.isLike(earlier.task)
             ? succeeded || approved || !earlier.approved
-            : succeeded && task instanceof OperationTask.DeleteVolume);
+            : succeeded && task instanceof VolumeTask.DeleteVolume);
   }
 
   public JobId job(String name) {

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.operation;
 
-import org.personalcontainers.core.operation.OperationTask.Backup;
-import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
+import org.personalcontainers.core.operation.MaintenanceTask.MaintainNodes;
+import org.personalcontainers.core.operation.WorkloadTask.Backup;
 
 /**
  * Decides which operations can work at the same time. Two whose scopes overlap cannot, and none
@@ -29,7 +29,7 @@ final class OperationExclusion {
         && switch (task) {
           case Backup rival -> rival.hasBegun() && excludes(rival, backup) && yields(backup, rival);
           case MaintainNodes maintenance -> maintenance.drains() && !delaysDrain(backup);
-          case OperationTask.ShutDown _ -> !delaysDrain(backup);
+          case MaintenanceTask.ShutDown _ -> !delaysDrain(backup);
           default -> backup.scope().overlaps(task.scope()) && !occupies(backup, task.scope());
         };
   }
@@ -43,7 +43,7 @@ final class OperationExclusion {
   static boolean delaysDrain(OperationTask task) {
     return task instanceof Backup backup
         ? backup.hasBegun() && backup.priority() == Backup.Priority.RESTORE
-        : !(task instanceof OperationTask.VerifyCopies);
+        : !(task instanceof BlockVolumeTask.VerifyCopies);
   }
 
   private static boolean excludes(Backup first, Backup second) {

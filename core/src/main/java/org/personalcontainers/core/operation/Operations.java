@@ -69,12 +69,14 @@ public record Operations(List<Operation> all) {
 
   /** Returns the running shutdown. All other operations are paused until it ends. */
   public Optional<Operation> shutdown() {
-    return running().stream().filter(it -> it.task() instanceof OperationTask.ShutDown).findFirst();
+    return running().stream()
+        .filter(it -> it.task() instanceof MaintenanceTask.ShutDown)
+        .findFirst();
   }
 
   /** Returns the task of the running recovery. */
-  public Optional<OperationTask.RecoverCluster> recovery() {
-    return running(OperationTask.RecoverCluster.class).stream().findFirst();
+  public Optional<ClusterTask.RecoverCluster> recovery() {
+    return running(ClusterTask.RecoverCluster.class).stream().findFirst();
   }
 
   /** Returns the running operation that prevents another one from starting in the scope. */
@@ -100,9 +102,9 @@ public record Operations(List<Operation> all) {
   public boolean allows(Operation operation, OperationTask next) {
     boolean begins =
         switch (operation.task()) {
-          case OperationTask.Backup backup -> !backup.hasBegun();
-          case OperationTask.MaintainNodes task ->
-              task.phase() == OperationTask.MaintainNodes.Phase.CHECK;
+          case WorkloadTask.Backup backup -> !backup.hasBegun();
+          case MaintenanceTask.MaintainNodes task ->
+              task.phase() == MaintenanceTask.MaintainNodes.Phase.CHECK;
           default -> false;
         };
     return !begins || conflictWith(operation.withTask(next)).isEmpty();
@@ -115,7 +117,7 @@ public record Operations(List<Operation> all) {
 
   /** Returns whether an approved deletion of the volume has stopped before it was complete. */
   public boolean isPartlyDeleted(VolumeName volume) {
-    OperationTask deletion = new OperationTask.DeleteVolume(volume);
+    OperationTask deletion = new VolumeTask.DeleteVolume(volume);
     return unfinished().stream()
         .anyMatch(operation -> operation.approved() && operation.task().equals(deletion));
   }
@@ -125,7 +127,7 @@ public record Operations(List<Operation> all) {
     return unfinished().stream()
         .filter(it ->
             !it.isRunning()
-                && it.task() instanceof OperationTask.Backup task
+                && it.task() instanceof WorkloadTask.Backup task
                 && task.writes()
                 && task.action().stack().isEmpty())
         .findFirst();
@@ -171,9 +173,9 @@ public record Operations(List<Operation> all) {
                 cause.isRunning()
                         && other.isRunning()
                         && !other.id().equals(cause.id())
-                        && other.task() instanceof OperationTask.Backup backup
+                        && other.task() instanceof WorkloadTask.Backup backup
                         && OperationExclusion.interrupts(cause.task(), backup)
-                    ? other.withTask(new OperationTask.Backup(backup.action()))
+                    ? other.withTask(new WorkloadTask.Backup(backup.action()))
                     : other)
             .toList());
   }

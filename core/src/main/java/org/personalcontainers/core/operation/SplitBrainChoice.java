@@ -2,8 +2,8 @@ package org.personalcontainers.core.operation;
 
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * The version of a file that is kept.

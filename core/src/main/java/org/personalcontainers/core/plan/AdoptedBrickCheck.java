@@ -1,12 +1,12 @@
 package org.personalcontainers.core.plan;
 
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Rejects a spec that would create something inside an adopted brick. Such a brick can be at the

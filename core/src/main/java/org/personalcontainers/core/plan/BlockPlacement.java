@@ -15,19 +15,23 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.BlockVolumeTask;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.MaintenanceTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StandbyStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Decides on which node each block volume belongs. */
 public final class BlockPlacement {
@@ -58,21 +62,21 @@ public final class BlockPlacement {
             running.blockVolumeGroups().forEach(group -> claim(stack, group));
           }
         });
-    input.ledger().operations().running(OperationTask.MoveData.class).forEach(this::claim);
-    input.ledger().operations().running(OperationTask.ResolveCopies.class).forEach(this::claim);
-    for (var task : input.ledger().operations().running(OperationTask.SelfTest.class)) {
-      if (task.current().type() == OperationTask.SelfTest.Type.VOLUME) {
+    input.ledger().operations().running(DataTask.MoveData.class).forEach(this::claim);
+    input.ledger().operations().running(DataTask.ResolveCopies.class).forEach(this::claim);
+    for (var task : input.ledger().operations().running(ClusterTask.SelfTest.class)) {
+      if (task.current().type() == ClusterTask.SelfTest.Type.VOLUME) {
         Optional<NodeName> node =
             Optional.of(task.current().node()).filter(it -> !ledger.fenced().contains(it));
-        claims.put(task.name(), new Claim(OperationTask.SelfTest.STACK, task.group(), node));
+        claims.put(task.name(), new Claim(ClusterTask.SelfTest.STACK, task.group(), node));
       }
     }
-    for (var task : input.ledger().operations().running(OperationTask.PrepareVolume.class)) {
+    for (var task : input.ledger().operations().running(BlockVolumeTask.PrepareVolume.class)) {
       if (input.stacks().get(task.stack()) instanceof DesiredStack.Stopped) {
         claim(task.stack(), task.group());
       }
     }
-    for (var task : input.ledger().operations().running(OperationTask.Backup.class)) {
+    for (var task : input.ledger().operations().running(WorkloadTask.Backup.class)) {
       task.progress().stream()
           .flatMap(progress -> progress.volumes().stream())
           .forEach(group -> claim(task.action().stack().orElseThrow(), group));
@@ -80,7 +84,7 @@ public final class BlockPlacement {
   }
 
   /** A volume that is copied belongs on the node that copies it, once its stack has stopped. */
-  private void claim(OperationTask.MoveData move) {
+  private void claim(DataTask.MoveData move) {
     Optional<NodeName> node =
         Optional.of(move.copies().getFirst().node()).filter(it -> !ledger.fenced().contains(it));
     for (DataLocation location : List.of(move.source(), move.target())) {
@@ -95,8 +99,8 @@ public final class BlockPlacement {
   /**
    * The node with the chosen copy attaches the volume, once all copies are saved. It does not grow.
    */
-  private void claim(OperationTask.ResolveCopies task) {
-    if (task.phase() == OperationTask.DataTask.Phase.WORKING) {
+  private void claim(DataTask.ResolveCopies task) {
+    if (task.phase() == DataTask.Phase.WORKING) {
       var group =
           new BlockVolumeGroup(new TreeMap<>(Map.of(task.name(), 0L)), new TreeSet<>(), List.of());
       Optional<NodeName> node =
@@ -116,22 +120,22 @@ public final class BlockPlacement {
   }
 
   private Optional<NodeName> requested(BlockVolumeGroup group) {
-    return input.ledger().operations().running(OperationTask.MoveBlockVolume.class).stream()
+    return input.ledger().operations().running(BlockVolumeTask.MoveBlockVolume.class).stream()
         .filter(move -> group.volumes().contains(move.name()) && canTake(move.node(), group))
-        .map(OperationTask.MoveBlockVolume::node)
+        .map(BlockVolumeTask.MoveBlockVolume::node)
         .findFirst();
   }
 
   private boolean isBeingDeleted(BlockVolumeGroup group) {
-    return input.ledger().operations().running(OperationTask.DeleteData.class).stream()
-        .filter(task -> task.phase() != OperationTask.DataTask.Phase.PREPARING)
+    return input.ledger().operations().running(DataTask.DeleteData.class).stream()
+        .filter(task -> task.phase() != DataTask.Phase.PREPARING)
         .flatMap(task -> task.locations().stream())
         .anyMatch(
             it -> it instanceof DataLocation.Block(var name) && group.volumes().contains(name));
   }
 
   private boolean isBeingReplaced(NodeName node) {
-    return input.ledger().operations().running(OperationTask.ReplaceNode.class).stream()
+    return input.ledger().operations().running(MaintenanceTask.ReplaceNode.class).stream()
         .anyMatch(task -> task.oldNode().equals(node));
   }
 

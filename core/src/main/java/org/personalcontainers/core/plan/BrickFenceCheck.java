@@ -4,14 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.BlockLedger;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Checks that the fenced nodes cannot reach a quorum of the block store's bricks. */
 public record BrickFenceCheck(PlanningInput input) {
@@ -29,12 +30,12 @@ public record BrickFenceCheck(PlanningInput input) {
         ledger().fenced().isEmpty()
             || switch (step) {
               // A reinstalled node has lost its fence, and this step starts its bricks.
-              case StorageStep.RestorePeer restore -> hasFence(restore.node());
-              case StorageStep.AddBricks add when add.volume().equals(BlockVolumeName.STORE) ->
+              case GlusterdStep.RestorePeer restore -> hasFence(restore.node());
+              case BrickStep.AddBricks add when add.volume().equals(BlockVolumeName.STORE) ->
                   staysFenced(List.of(), add.bricks());
-              case StorageStep.RemoveBricks cut when cut.volume().equals(BlockVolumeName.STORE) ->
+              case BrickStep.RemoveBricks cut when cut.volume().equals(BlockVolumeName.STORE) ->
                   staysFenced(cut.bricks(), List.of());
-              case StorageStep.ReplaceBrick swap when swap.volume().equals(BlockVolumeName.STORE) ->
+              case BrickStep.ReplaceBrick swap when swap.volume().equals(BlockVolumeName.STORE) ->
                   staysFenced(List.of(swap.oldBrick()), List.of(swap.newBrick()));
               default -> true;
             };

@@ -28,12 +28,12 @@ import org.personalcontainers.core.status.FailoverObstacle;
 import org.personalcontainers.core.status.FailoverObstacle.Cause;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Checks whether one stack would run again if any one node died now. An instance is used once. The

@@ -19,11 +19,11 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Checks whether the cluster tolerates the temporary loss of a node. It runs before every demotion,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
@@ -104,7 +105,7 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
     return operation.approved();
   }
 
-  public void advance(OperationTask.DataTask.Phase phase) {
+  public void advance(DataTask.Phase phase) {
     add(new WriteLedger(new LedgerEntry.OperationAdvanced(operation.id(), phase)));
   }
 

@@ -12,13 +12,14 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.step.MountStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
 import org.personalcontainers.core.step.StepTarget;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Builds a plan and enforces the rules that apply to all planners: one step per lock, one
@@ -206,21 +207,21 @@ public final class PlanBuilder {
       if (input.ledger().storageTls().isEmpty()) {
         return Optional.empty();
       }
-      if (step instanceof StorageStep.MountVolume mount
+      if (step instanceof MountStep.MountVolume mount
           && mount.source() instanceof MountStatus.Source.Volume
           && input.ledger().isSwitchingStorageTls()) {
         return Optional.of(new Reason.Prerequisite("the TLS setting to be changed"));
       }
       Optional<NodeName> incomplete =
           switch (step) {
-            case StorageStep.ProbePeer probe ->
+            case PoolStep.ProbePeer probe ->
                 findIncomplete(probe.node()).or(() -> findIncomplete(probe.peer()));
-            case StorageStep.PoolStep command ->
+            case PoolStep command ->
                 Stream.concat(Stream.of(command.node()), peers())
                     .filter(peer -> !isConfigured(peer))
                     .findFirst();
-            case StorageStep.SwitchMount mount -> findIncomplete(mount.node());
-            case StorageStep.MountVolume mount
+            case MountStep.SwitchMount mount -> findIncomplete(mount.node());
+            case MountStep.MountVolume mount
                 when mount.source() instanceof MountStatus.Source.Volume ->
                 findIncomplete(mount.node());
             default -> Optional.empty();

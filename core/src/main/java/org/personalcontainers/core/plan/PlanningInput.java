@@ -12,13 +12,12 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FirewallMode;
@@ -35,7 +34,6 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.ShareStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
@@ -44,6 +42,8 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.status.UnhealthyContainers;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /** The input of the planner: the spec, the observations and the ledger. */
 public final class PlanningInput {
@@ -246,8 +246,8 @@ public final class PlanningInput {
                     other -> !other.equals(own) && other.availability() == Availability.ACTIVE));
   }
 
-  public Optional<OperationTask.MaintainNodes> maintenance() {
-    return ledger.operations().running(OperationTask.MaintainNodes.class).stream().findFirst();
+  public Optional<MaintenanceTask.MaintainNodes> maintenance() {
+    return ledger.operations().running(MaintenanceTask.MaintainNodes.class).stream().findFirst();
   }
 
   /** Returns whether the cluster has too few managers to keep quorum without this one. */

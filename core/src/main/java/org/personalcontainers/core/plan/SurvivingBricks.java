@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -13,7 +12,8 @@ import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.VolumeId;
 
 /**
  * What remains of a Gluster volume after some nodes are lost for good.

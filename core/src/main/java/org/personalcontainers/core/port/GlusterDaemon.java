@@ -3,13 +3,13 @@ package org.personalcontainers.core.port;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * A node's Gluster daemon. Every call blocks for a bounded time. Daemon failures are reported in

@@ -7,7 +7,6 @@ import java.util.SortedSet;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
@@ -27,8 +26,9 @@ import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.step.MacvlanRoute;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * A node's operating system. Every call blocks for a bounded time. System failures are reported in

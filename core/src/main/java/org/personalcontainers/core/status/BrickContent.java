@@ -1,5 +1,7 @@
 package org.personalcontainers.core.status;
 
+import org.personalcontainers.core.volume.VolumeId;
+
 /** The content of a brick directory. */
 public sealed interface BrickContent {
   /** The directory is empty and Gluster has never used it. */

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * One brick's copies of some files, which an agent reads on request.

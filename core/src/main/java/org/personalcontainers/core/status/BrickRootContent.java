@@ -2,6 +2,7 @@ package org.personalcontainers.core.status;
 
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.volume.BrickId;
 
 /**
  * The content of the directory that holds a node's bricks for one volume. If a volume has no entry,

@@ -1,5 +1,7 @@
 package org.personalcontainers.core.status;
 
+import org.personalcontainers.core.volume.PeerId;
+
 /** A peer in the Gluster pool, as reported by another peer. */
 public record GlusterPeer(PeerId id, String hostname, Connection connection, State state) {
   /** Whether the two daemons are connected. */

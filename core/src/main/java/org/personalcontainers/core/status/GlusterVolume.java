@@ -7,6 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /**
  * A volume as reported by one Gluster peer.

@@ -11,6 +11,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Everything that a node's agent observed at one time. Each fact can be unknown independently.

@@ -27,9 +27,9 @@ import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.ShareStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Steps that change a node's operating system. */
 public sealed interface HostStep extends NodeStep {

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** A step in which the manager writes an entry to the ledger. */
 public record WriteLedger(LedgerEntry entry) implements Step {

@@ -17,10 +17,10 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Samples for a block volume that pi1 holds with generation 1, and that moves to pi2. */
 final class BlockSamples {

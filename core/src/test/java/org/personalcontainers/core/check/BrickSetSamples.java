@@ -13,14 +13,14 @@ import static org.personalcontainers.core.check.ClusterFixture.peer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.BrickStep.RemoveBricks.Loss;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.RemoveBricks.Loss;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Samples for removing a brick. */
 final class BrickSetSamples {
@@ -57,7 +57,7 @@ final class BrickSetSamples {
   }
 
   private static Step remove(int replicas, Loss loss) {
-    return new StorageStep.RemoveBricks(PI1, DOCKER, VOLUME, OLD, replicas, loss, Optional.empty());
+    return new BrickStep.RemoveBricks(PI1, DOCKER, VOLUME, OLD, replicas, loss, Optional.empty());
   }
 
   private static ClusterFixture reporting(GlusterVolume volume) {

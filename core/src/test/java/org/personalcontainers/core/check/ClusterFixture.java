@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -34,14 +33,15 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Builds a cluster state and a plan for it. */
 final class ClusterFixture {

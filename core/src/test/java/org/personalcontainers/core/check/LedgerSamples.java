@@ -13,13 +13,13 @@ import static org.personalcontainers.core.check.ClusterFixture.fresh;
 import static org.personalcontainers.core.check.ClusterFixture.peer;
 
 import java.util.List;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Samples for ledger entries and for steps that require one. */
 final class LedgerSamples {

@@ -23,6 +23,8 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Samples for changes to swarm membership. */
@@ -174,7 +176,7 @@ final class MemberSamples {
   }
 
   private static SwarmStep pause(long version) {
-    return new SwarmStep.SetAvailability(
+    return new MemberStep.SetAvailability(
         PI1, StatusFixtures.id(PI2), PI2, Availability.PAUSE, version);
   }
 
@@ -185,7 +187,7 @@ final class MemberSamples {
         "replace labels that a member does not have",
         converged()
             .plan(
-                new SwarmStep.LabelNode(
+                new MemberStep.LabelNode(
                     PI1, StatusFixtures.id(PI2), PI2, expected, new TreeMap<>())),
         converged().plan(StepFixtures.label(PI2)));
   }
@@ -196,7 +198,7 @@ final class MemberSamples {
         "update a member with another node's name",
         converged()
             .plan(
-                new SwarmStep.LabelNode(
+                new MemberStep.LabelNode(
                     PI1, StatusFixtures.id(PI2), PI3, new TreeMap<>(), new TreeMap<>())),
         converged().plan(StepFixtures.label(PI2)));
   }
@@ -268,7 +270,7 @@ final class MemberSamples {
 
   private static InvariantSample abandonedJoinWithUnreachableNode() {
     SwarmStep remove =
-        new SwarmStep.RemoveMember(
+        new MemberStep.RemoveMember(
             PI1, ABANDONED_JOIN.id(), ABANDONED_JOIN.hostname(), ABANDONED_JOIN.version());
     return new InvariantSample(
         PlanInvariant.REMOVED_TOO_EARLY,
@@ -304,7 +306,7 @@ final class MemberSamples {
   }
 
   private static SwarmStep leave(String id) {
-    return new SwarmStep.LeaveSwarm(PI4, new SwarmNodeId(id));
+    return new DaemonStep.LeaveSwarm(PI4, new SwarmNodeId(id));
   }
 
   private static InvariantSample unapprovedLeave() {
@@ -322,7 +324,7 @@ final class MemberSamples {
    * One of the remaining managers was restored from an old disk image and follows another leader.
    */
   private static InvariantSample leaveWithSplitManager() {
-    SwarmStep leave = new SwarmStep.LeaveSwarm(PI3, StatusFixtures.id(PI3));
+    SwarmStep leave = new DaemonStep.LeaveSwarm(PI3, StatusFixtures.id(PI3));
     SwarmStatus split = StatusFixtures.cluster().withoutNode(StatusFixtures.id(PI1));
     return new InvariantSample(
         PlanInvariant.UNSAFE_DISRUPTION,

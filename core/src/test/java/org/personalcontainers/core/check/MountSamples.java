@@ -17,9 +17,10 @@ import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Samples for mounts and the directories in them. */
 final class MountSamples {
@@ -39,7 +40,7 @@ final class MountSamples {
   }
 
   static StorageStep createDirectories(VolumeName volume) {
-    return new StorageStep.CreateDirectories(PI1, volume, MOUNT_POINT, VolumeSpec.Layout.STANDARD);
+    return new MountStep.CreateDirectories(PI1, volume, MOUNT_POINT, VolumeSpec.Layout.STANDARD);
   }
 
   static UnaryOperator<NodeStatus> mounted(VolumeName volume) {
@@ -60,7 +61,7 @@ final class MountSamples {
   }
 
   private static StorageStep mount(MountStatus.Source source) {
-    return new StorageStep.MountVolume(PI1, DOCKER, MOUNT_POINT, source, List.of(PI1, PI2));
+    return new MountStep.MountVolume(PI1, DOCKER, MOUNT_POINT, source, List.of(PI1, PI2));
   }
 
   private static InvariantSample notStarted() {

@@ -19,9 +19,10 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Samples for replacing a peer UUID, resetting a peer and completing a handshake. */
 final class PeerSamples {
@@ -105,7 +106,7 @@ final class PeerSamples {
   }
 
   private static StorageStep reset() {
-    return new StorageStep.ResetPeer(PI3, peer(PI3), new TreeSet<>(List.of(DOCKER)));
+    return new GlusterdStep.ResetPeer(PI3, peer(PI3), new TreeSet<>(List.of(DOCKER)));
   }
 
   private static InvariantSample resetUnapproved() {
@@ -129,7 +130,7 @@ final class PeerSamples {
   }
 
   private static InvariantSample resetWithUnlistedVolume() {
-    Step withoutVolumes = new StorageStep.ResetPeer(PI3, peer(PI3), new TreeSet<>());
+    Step withoutVolumes = new GlusterdStep.ResetPeer(PI3, peer(PI3), new TreeSet<>());
     return new InvariantSample(
         PlanInvariant.ID_MISMATCH,
         "reset a peer that has a volume that the step does not list",
@@ -148,7 +149,7 @@ final class PeerSamples {
   }
 
   private static InvariantSample handshakeNotInterrupted() {
-    Step complete = new StorageStep.CompleteHandshake(PI3, PI1, peer(PI1));
+    Step complete = new GlusterdStep.CompleteHandshake(PI3, PI1, peer(PI1));
     return new InvariantSample(
         PlanInvariant.PRECONDITION_NOT_MET,
         "complete a handshake that was not interrupted",
@@ -160,8 +161,8 @@ final class PeerSamples {
     return new InvariantSample(
         PlanInvariant.ID_MISMATCH,
         "complete a handshake with a peer that is not in the ledger",
-        interrupted(LOST).plan(new StorageStep.CompleteHandshake(PI3, PI1, LOST)),
-        interrupted(peer(PI1)).plan(new StorageStep.CompleteHandshake(PI3, PI1, peer(PI1))));
+        interrupted(LOST).plan(new GlusterdStep.CompleteHandshake(PI3, PI1, LOST)),
+        interrupted(peer(PI1)).plan(new GlusterdStep.CompleteHandshake(PI3, PI1, peer(PI1))));
   }
 
   private static InvariantSample resetOfOnlyPeerWithVolume() {

@@ -16,8 +16,8 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.SwarmStep;
 
 /** Samples for concurrent steps, running jobs, and resources that are not in the spec. */
 final class PlanSamples {
@@ -59,9 +59,11 @@ final class PlanSamples {
 
   private static InvariantSample sharedLock() {
     Step one =
-        new SwarmStep.LabelNode(PI1, StatusFixtures.id(PI2), PI2, new TreeMap<>(), new TreeMap<>());
+        new MemberStep.LabelNode(
+            PI1, StatusFixtures.id(PI2), PI2, new TreeMap<>(), new TreeMap<>());
     Step other =
-        new SwarmStep.LabelNode(PI3, StatusFixtures.id(PI2), PI2, new TreeMap<>(), new TreeMap<>());
+        new MemberStep.LabelNode(
+            PI3, StatusFixtures.id(PI2), PI2, new TreeMap<>(), new TreeMap<>());
     return new InvariantSample(
         PlanInvariant.SHARED_LOCK,
         "update one member through two managers",

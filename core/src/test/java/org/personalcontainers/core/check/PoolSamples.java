@@ -22,9 +22,11 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Samples for pool transactions and peer probes. */
 final class PoolSamples {
@@ -101,12 +103,12 @@ final class PoolSamples {
   }
 
   private static InvariantSample volumeIdMismatch() {
-    StorageStep other = new StorageStep.StartVolume(PI1, DOCKER, new VolumeId("other"));
+    StorageStep other = new VolumeStep.StartVolume(PI1, DOCKER, new VolumeId("other"));
     return new InvariantSample(
         PlanInvariant.ID_MISMATCH,
         "start a volume with an ID that is not recorded",
         converged().plan(other),
-        converged().plan(new StorageStep.StartVolume(PI1, DOCKER, VOLUME)));
+        converged().plan(new VolumeStep.StartVolume(PI1, DOCKER, VOLUME)));
   }
 
   private static InvariantSample volumeNotReported() {
@@ -281,7 +283,7 @@ final class PoolSamples {
   }
 
   private static StorageStep restore() {
-    return new StorageStep.RestorePeer(PI4, new PeerId("new"), peer(PI4));
+    return new GlusterdStep.RestorePeer(PI4, new PeerId("new"), peer(PI4));
   }
 
   private static ClusterFixture wiped() {
@@ -299,7 +301,7 @@ final class PoolSamples {
   }
 
   private static InvariantSample restoredWithPeers() {
-    StorageStep restore = new StorageStep.RestorePeer(PI4, peer(PI4), peer(PI4));
+    StorageStep restore = new GlusterdStep.RestorePeer(PI4, peer(PI4), peer(PI4));
     GlusterPeer member =
         new GlusterPeer(
             peer(PI1), "pi1", GlusterPeer.Connection.CONNECTED, GlusterPeer.State.IN_CLUSTER);

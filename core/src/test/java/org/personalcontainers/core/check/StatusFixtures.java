@@ -17,14 +17,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
@@ -32,12 +30,14 @@ import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Creates node statuses for tests. */
 final class StatusFixtures {

@@ -8,7 +8,6 @@ import static org.personalcontainers.core.check.ClusterFixture.address;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.Availability;
@@ -18,27 +17,33 @@ import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.BrickStep.ReplaceBrick.Loss;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Creates the steps that a planner would create for the test cluster. */
 final class StepFixtures {
   private StepFixtures() {}
 
   static SwarmStep init(NodeName node) {
-    return new SwarmStep.InitSwarm(node, address(node), SwarmStep.InitSwarm.DEFAULT_POOL);
+    return new DaemonStep.InitSwarm(node, address(node), DaemonStep.InitSwarm.DEFAULT_POOL);
   }
 
   static SwarmStep join(NodeName node, SwarmRole role) {
-    return new SwarmStep.JoinSwarm(
+    return new DaemonStep.JoinSwarm(
         node, address(node), SWARM, role, ClusterFixture.PI1, address(ClusterFixture.PI1));
   }
 
   static SwarmStep drain(NodeName name) {
-    return new SwarmStep.SetAvailability(
+    return new MemberStep.SetAvailability(
         ClusterFixture.PI1,
         StatusFixtures.id(name),
         name,
@@ -47,22 +52,22 @@ final class StepFixtures {
   }
 
   static SwarmStep label(NodeName name) {
-    return new SwarmStep.LabelNode(
+    return new MemberStep.LabelNode(
         ClusterFixture.PI1, StatusFixtures.id(name), name, new TreeMap<>(), new TreeMap<>());
   }
 
   static SwarmStep promote(NodeName name) {
-    return new SwarmStep.PromoteNode(
+    return new MemberStep.PromoteNode(
         ClusterFixture.PI1, StatusFixtures.id(name), name, StatusFixtures.MEMBER_VERSION);
   }
 
   static SwarmStep demote(NodeName name) {
-    return new SwarmStep.DemoteNode(
+    return new MemberStep.DemoteNode(
         ClusterFixture.PI1, StatusFixtures.id(name), name, StatusFixtures.MEMBER_VERSION);
   }
 
   static SwarmStep remove(NodeName name) {
-    return new SwarmStep.RemoveMember(
+    return new MemberStep.RemoveMember(
         ClusterFixture.PI1, StatusFixtures.id(name), name, StatusFixtures.MEMBER_VERSION);
   }
 
@@ -89,28 +94,28 @@ final class StepFixtures {
   }
 
   static StorageStep createVolume(List<BrickLocation> bricks) {
-    return new StorageStep.CreateVolume(ClusterFixture.PI1, DOCKER, bricks, 0, new TreeMap<>());
+    return new VolumeStep.CreateVolume(ClusterFixture.PI1, DOCKER, bricks, 0, new TreeMap<>());
   }
 
   static StorageStep deleteIncomplete(BrickLocation emptyBrick) {
-    return new StorageStep.DeleteIncompleteVolume(emptyBrick.node(), DOCKER, VOLUME, emptyBrick);
+    return new VolumeStep.DeleteIncompleteVolume(emptyBrick.node(), DOCKER, VOLUME, emptyBrick);
   }
 
   static StorageStep start(NodeName node) {
-    return new StorageStep.StartVolume(node, DOCKER, VOLUME);
+    return new VolumeStep.StartVolume(node, DOCKER, VOLUME);
   }
 
   static StorageStep heal(NodeName node) {
-    return new StorageStep.HealVolume(node, DOCKER, VOLUME);
+    return new VolumeStep.HealVolume(node, DOCKER, VOLUME);
   }
 
   static StorageStep replace(BrickLocation oldBrick, BrickLocation newBrick) {
-    return new StorageStep.ReplaceBrick(
+    return new BrickStep.ReplaceBrick(
         ClusterFixture.PI1, DOCKER, VOLUME, oldBrick, newBrick, Loss.REPLICA, Optional.empty());
   }
 
   static StorageStep replaceBlank(BrickLocation oldBrick, BrickLocation newBrick) {
-    return new StorageStep.ReplaceBrick(
+    return new BrickStep.ReplaceBrick(
         ClusterFixture.PI1, DOCKER, VOLUME, oldBrick, newBrick, Loss.NONE, Optional.empty());
   }
 
@@ -120,6 +125,6 @@ final class StepFixtures {
   }
 
   static StorageStep probe(NodeName node, NodeName peer) {
-    return new StorageStep.ProbePeer(node, peer, ClusterFixture.peer(peer));
+    return new PoolStep.ProbePeer(node, peer, ClusterFixture.peer(peer));
   }
 }

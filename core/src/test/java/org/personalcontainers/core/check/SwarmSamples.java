@@ -20,6 +20,7 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Samples for swarm creation, joins, settings and networks. */
@@ -118,7 +119,7 @@ final class SwarmSamples {
   }
 
   private static SwarmStep initWithPool(String pool) {
-    return new SwarmStep.InitSwarm(PI1, ClusterFixture.address(PI1), Subnet.parse(pool));
+    return new DaemonStep.InitSwarm(PI1, ClusterFixture.address(PI1), Subnet.parse(pool));
   }
 
   private static InvariantSample poolContainsNodes() {
@@ -165,7 +166,7 @@ final class SwarmSamples {
         "join a foreign swarm",
         converged()
             .plan(
-                new SwarmStep.JoinSwarm(
+                new DaemonStep.JoinSwarm(
                     PI4,
                     ClusterFixture.address(PI4),
                     new SwarmId("other"),
@@ -191,20 +192,20 @@ final class SwarmSamples {
     return new InvariantSample(
         PlanInvariant.PRECONDITION_NOT_MET,
         "abort the join of a swarm member",
-        converged().plan(new SwarmStep.AbandonJoin(PI2)),
+        converged().plan(new DaemonStep.AbandonJoin(PI2)),
         converged()
             .update(PI4, s -> s.withSwarm(Fact.known(new SwarmMembership.Pending("pending"))))
-            .plan(new SwarmStep.AbandonJoin(PI4)));
+            .plan(new DaemonStep.AbandonJoin(PI4)));
   }
 
   private static InvariantSample restartHealthyDocker() {
     return new InvariantSample(
         PlanInvariant.PRECONDITION_NOT_MET,
         "restart a healthy Docker daemon",
-        converged().plan(new SwarmStep.RestartDocker(PI2)),
+        converged().plan(new DaemonStep.RestartDocker(PI2)),
         converged()
             .update(PI2, s -> s.withSwarm(Fact.known(new SwarmMembership.ClockSkew("1970"))))
-            .plan(new SwarmStep.RestartDocker(PI2)));
+            .plan(new DaemonStep.RestartDocker(PI2)));
   }
 
   private static SwarmStep heartbeat(long version) {

@@ -27,10 +27,10 @@ import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.volume.PeerId;
 
 class HostChecksTest {
   private static final NodeName PI1 = new NodeName("pi1");

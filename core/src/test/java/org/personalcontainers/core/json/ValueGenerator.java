@@ -46,8 +46,8 @@ import org.personalcontainers.core.spec.ShareUrl;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.TimeZoneName;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * Generates values of any serialized type. A value depends only on the seed and on the component

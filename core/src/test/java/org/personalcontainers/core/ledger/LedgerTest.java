@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.BrickId;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Uses a local volume on two nodes, one of which leaves the spec and returns. */
 class LedgerTest {

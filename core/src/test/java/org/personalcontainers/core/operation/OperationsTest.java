@@ -10,24 +10,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
-import org.personalcontainers.core.operation.OperationTask.ReplicateVolume;
+import org.personalcontainers.core.operation.VolumeTask.ReplicateVolume;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.BrickId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.VolumeId;
 
 class OperationsTest {
   private static final VolumeName DOCKER = new VolumeName("docker");
   private static final VolumeName MEDIA = new VolumeName("media");
   private static final NodeName PI1 = new NodeName("pi1");
-  private static final OperationTask CHANGE = new OperationTask.ChangeBricks(DOCKER, List.of());
-  private static final OperationTask DELETE = new OperationTask.DeleteVolume(DOCKER);
+  private static final OperationTask CHANGE = new VolumeTask.ChangeBricks(DOCKER, List.of());
+  private static final OperationTask DELETE = new VolumeTask.DeleteVolume(DOCKER);
 
   private Operations operations = Operations.NONE;
 
@@ -42,12 +42,12 @@ class OperationsTest {
 
   private void fillHistory() {
     for (int i = 0; i < 100; i++) {
-      finish(start(new OperationTask.HealFiles(MEDIA, false)), Operation.State.SUCCEEDED);
+      finish(start(new VolumeTask.HealFiles(MEDIA, false)), Operation.State.SUCCEEDED);
     }
   }
 
   private static OperationTask replace(String node) {
-    return new OperationTask.ReplaceNode(new NodeName(node), PI1, List.of());
+    return new MaintenanceTask.ReplaceNode(new NodeName(node), PI1, List.of());
   }
 
   private static boolean exclude(OperationTask first, OperationTask second) {
@@ -61,11 +61,11 @@ class OperationsTest {
   void operationsExcludeEachOtherByScope() {
     assertTrue(exclude(CHANGE, DELETE));
     assertTrue(exclude(replace("pi2"), replace("pi3")));
-    assertTrue(exclude(new OperationTask.SwitchStorageTls(true), DELETE));
+    assertTrue(exclude(new ClusterTask.SwitchStorageTls(true), DELETE));
     assertTrue(
-        exclude(new OperationTask.RecoverCluster(List.of(PI1), new TreeSet<>()), replace("pi2")));
-    assertFalse(exclude(CHANGE, new OperationTask.DeleteVolume(MEDIA)));
-    assertFalse(exclude(replace("pi2"), new OperationTask.HealFiles(DOCKER, false)));
+        exclude(new ClusterTask.RecoverCluster(List.of(PI1), new TreeSet<>()), replace("pi2")));
+    assertFalse(exclude(CHANGE, new VolumeTask.DeleteVolume(MEDIA)));
+    assertFalse(exclude(replace("pi2"), new VolumeTask.HealFiles(DOCKER, false)));
   }
 
   @Test
@@ -98,10 +98,10 @@ class OperationsTest {
     ReplicateVolume task = new ReplicateVolume(DOCKER, PI1, new TreeMap<>());
     finish(start(task), Operation.State.FAILED);
     fillHistory();
-    assertEquals(Optional.of(task), ReplicateVolume.unfinished(ledger(), DOCKER));
+    assertEquals(Optional.of(task), ledger().unfinishedReplication(DOCKER));
 
     finish(start(DELETE).withApproval(), Operation.State.SUCCEEDED);
-    assertEquals(Optional.empty(), ReplicateVolume.unfinished(ledger(), DOCKER));
+    assertEquals(Optional.empty(), ledger().unfinishedReplication(DOCKER));
     assertFalse(operations.isPartlyDeleted(DOCKER));
   }
 

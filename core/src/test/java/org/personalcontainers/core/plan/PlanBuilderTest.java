@@ -20,14 +20,14 @@ import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNodeId;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.SwarmStep;
 
 /** Tests how a destructive step and its approval are planned. */
 class PlanBuilderTest {
   private static final NodeName PI2 = new NodeName("pi2");
-  private static final Step LEAVE = new SwarmStep.LeaveSwarm(PI2, new SwarmNodeId("other"));
+  private static final Step LEAVE = new DaemonStep.LeaveSwarm(PI2, new SwarmNodeId("other"));
   private static final AgentJob LEAVING =
       new AgentJob(LEAVE, new Fence(1, 1, 1), Duration.ofSeconds(3));
   private static final Ledger LEDGER = Ledger.empty(new ClusterId("test"));

@@ -17,7 +17,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Tests deleting a failed node from a cluster.yml that sets no storage driver. */
 class StorageDriverChangeCheckTest {

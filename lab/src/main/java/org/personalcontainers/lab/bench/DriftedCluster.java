@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
@@ -27,7 +26,6 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
@@ -36,9 +34,7 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNetwork;
@@ -46,7 +42,11 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /**
  * An existing cluster in which every second node has drifted from the spec, so that all resource

@@ -22,7 +22,7 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.BrickId;
+import org.personalcontainers.core.volume.BrickId;
 
 /** Generates a cluster spec with a given number of nodes and the same number of stacks. */
 final class LargeSpec {

@@ -10,9 +10,9 @@ import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Checks the block volumes and the fences after a run has settled. */
 record BlockOracle(StoreContent content, SortedMap<NodeName, NodeStatus> machines) {

@@ -19,9 +19,9 @@ import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.lab.sim.Deviation.Subject;
 
 /**

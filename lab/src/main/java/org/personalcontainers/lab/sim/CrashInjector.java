@@ -7,6 +7,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
 
@@ -157,7 +158,7 @@ final class CrashInjector {
     return switch (step) {
       case HostStep _, BlockStep _ -> true;
       case SwarmStep swarm -> false;
-      case StorageStep storage -> !(storage instanceof StorageStep.PoolStep);
+      case StorageStep storage -> !(storage instanceof PoolStep);
     };
   }
 

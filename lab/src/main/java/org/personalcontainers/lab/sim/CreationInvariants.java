@@ -13,9 +13,9 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Checks that a run creates only one swarm and only one volume per name. */
 final class CreationInvariants {

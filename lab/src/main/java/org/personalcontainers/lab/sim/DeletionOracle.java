@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Checks that the deletion of a volume succeeds and leaves nothing behind. */
 final class DeletionOracle {
@@ -16,7 +16,7 @@ final class DeletionOracle {
 
   static Optional<String> leftover(Ledger ledger, Collection<NodeStatus> machines) {
     for (Operation operation : ledger.operations().all()) {
-      if (operation.task() instanceof OperationTask.DeleteVolume(VolumeName volume)) {
+      if (operation.task() instanceof VolumeTask.DeleteVolume(VolumeName volume)) {
         return operation.state() != Operation.State.SUCCEEDED
                 || ledger.volumes().containsKey(volume)
             ? Optional.of(operation.toString())

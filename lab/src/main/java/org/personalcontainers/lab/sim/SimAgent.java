@@ -11,9 +11,9 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.manager.control.reconciler.ObserveResult;
 
 /** A simulated agent. It observes its node, rejects stale fences and runs one job per lock. */
@@ -197,14 +197,12 @@ final class SimAgent {
 
   /** Gluster allows one transaction at a time among connected peers. */
   private boolean poolIsBusy(RunningJob ownJob) {
-    return ownJob.step instanceof StorageStep.PoolStep
+    return ownJob.step instanceof PoolStep
         && context.nodes().all().stream()
             .filter(other -> context.network().reaches(node.name(), other.name()))
             .flatMap(other -> other.agent().jobs.stream())
-            .anyMatch(job ->
-                job.step instanceof StorageStep.PoolStep
-                    && job != ownJob
-                    && job.since < ownJob.since);
+            .anyMatch(
+                job -> job.step instanceof PoolStep && job != ownJob && job.since < ownJob.since);
   }
 
   /** If the agent has restarted, the result is not delivered. */
@@ -228,7 +226,7 @@ final class SimAgent {
     if (slowUntil > context.timeline().now()) {
       return context.random().between(MIN_SLOW_DURATION, MAX_SLOW_DURATION);
     }
-    return step instanceof StorageStep.PoolStep
+    return step instanceof PoolStep
         ? context.random().between(200L, 3_000L)
         : context.random().between(20L, 1_200L);
   }

@@ -11,9 +11,12 @@ import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
@@ -100,7 +103,7 @@ final class SimOperator {
                 ledger
                     .operations()
                     .withStarted(
-                        new OperationTask.DeleteVolume(volume), "operator", ledger.revision())))
+                        new VolumeTask.DeleteVolume(volume), "operator", ledger.revision())))
         : state;
   }
 
@@ -159,7 +162,7 @@ final class SimOperator {
                 ReplicationYamlEditor.edit(
                     ClusterYaml.print(state.spec()), state.spec(), event.volume(), 3)));
     OperationTask task =
-        new OperationTask.ReplicateVolume(event.volume(), event.source(), directories);
+        new VolumeTask.ReplicateVolume(event.volume(), event.source(), directories);
     Ledger ledger = next.ledger();
     return next.with(
         ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));
@@ -186,7 +189,7 @@ final class SimOperator {
 
   void start(OperationTask task) {
     context.leader().ifPresent(leader -> leader.request(state -> started(state, task)));
-    if (task instanceof OperationTask.DataTask) {
+    if (task instanceof DataTask) {
       context.timeline().after(RETRY_INTERVAL, this::commitDataOperations);
     }
   }
@@ -206,12 +209,11 @@ final class SimOperator {
   private static ClusterState committed(ClusterState state) {
     Ledger ledger = state.ledger();
     for (Operation operation : ledger.operations().running()) {
-      if (operation.task() instanceof OperationTask.DataTask task
-          && task.phase() == OperationTask.DataTask.Phase.COMMITTING) {
+      if (operation.task() instanceof DataTask task && task.phase() == DataTask.Phase.COMMITTING) {
         Operation done =
             operation.finished(Operation.State.SUCCEEDED, Optional.empty(), ledger.revision());
         ClusterState next = state.with(ledger.with(ledger.operations().with(done)));
-        if (!(task instanceof OperationTask.MoveData move)) {
+        if (!(task instanceof DataTask.MoveData move)) {
           return next;
         }
         DesiredStack stack =
@@ -291,7 +293,7 @@ final class SimOperator {
     for (NodeName node : event.lost()) {
       next = next.withoutNode(node);
     }
-    OperationTask task = new OperationTask.RecoverCluster(List.of(event.survivor()), event.lost());
+    OperationTask task = new ClusterTask.RecoverCluster(List.of(event.survivor()), event.lost());
     Ledger ledger = next.ledger();
     return next.with(
         ledger.with(ledger.operations().withStarted(task, "operator", ledger.revision())));

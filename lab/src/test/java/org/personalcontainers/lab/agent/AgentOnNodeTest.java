@@ -22,19 +22,20 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.personalcontainers.core.json.AgentProtocol;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepPayload;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.BrickId;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -58,7 +59,7 @@ class AgentOnNodeTest {
       new MountStatus(SOURCE, MountStatus.Health.RESPONSIVE, MountStatus.Tree.COMPLETE);
   private static final Fence FENCE = new Fence(1, 7, 2);
   private static final NodeStep SLOW =
-      new StorageStep.MountVolume(
+      new MountStep.MountVolume(
           PI1,
           new VolumeName("slow"),
           new HostPath("/opt/slow"),
@@ -172,9 +173,8 @@ class AgentOnNodeTest {
     List<NodeStep> steps =
         List.of(
             new StorageStep.CreateBrick(PI1, DOCKER, BRICK),
-            new StorageStep.MountVolume(PI1, DOCKER, MOUNT_POINT, SOURCE, List.of()),
-            new StorageStep.CreateDirectories(
-                PI1, DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD));
+            new MountStep.MountVolume(PI1, DOCKER, MOUNT_POINT, SOURCE, List.of()),
+            new MountStep.CreateDirectories(PI1, DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD));
     for (NodeStep step : steps) {
       assertEquals(new StepResult.Done(), dispatchWithRetry(FENCE, step), step.toString());
     }

@@ -35,7 +35,18 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
   /** The layers of core. Each can depend only on those before it. */
   private static final List<String> CORE_LAYERS =
       List.of(
-          "spec", "image", "compose", "cert", "status", "ledger", "step", "node", "json", "plan",
+          "spec",
+          "image",
+          "compose",
+          "cert",
+          "volume",
+          "operation",
+          "status",
+          "ledger",
+          "step",
+          "node",
+          "json",
+          "plan",
           "health");
 
   /** These packages can depend on all layers, but not on each other. */
@@ -180,17 +191,8 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
         .allowEmptyShould(true);
   }
 
-  /**
-   * The ledger and the node status contain operations and jobs, whose parameters use their types.
-   */
   private ArchRule noCycles() {
-    return slices()
-        .matching(root + ".(**)")
-        .should()
-        .beFreeOfCycles()
-        .ignoreDependency(
-            resideInAnyPackage(tree("core.operation")),
-            resideInAnyPackage(tree("core.ledger"), tree("core.status")));
+    return slices().matching(root + ".(**)").should().beFreeOfCycles();
   }
 
   private ArchRule pure() {

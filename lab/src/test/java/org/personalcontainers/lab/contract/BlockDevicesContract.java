@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.BlockDevices;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -23,9 +22,10 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickFence;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.gluster.plan.VolumeOptions;
 
 /** The behavior that the simulated and the real block devices share. */

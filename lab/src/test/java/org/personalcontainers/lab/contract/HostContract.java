@@ -15,7 +15,6 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.PrivateKeyPem;
 import org.personalcontainers.core.cert.TlsCertificate;
 import org.personalcontainers.core.compose.HostAccess;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.DevicePath;
 import org.personalcontainers.core.spec.HostPath;
@@ -28,15 +27,16 @@ import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.MachineStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.step.MacvlanRoute;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** The behavior that the simulated and the real host share. */
 abstract class HostContract extends PortContract {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /** The peering behavior that the simulated and the real Gluster share. */
 abstract class PoolContract extends PortContract {

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.RealLab;

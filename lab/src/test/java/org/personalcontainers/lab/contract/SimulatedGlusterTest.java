@@ -1,7 +1,7 @@
 package org.personalcontainers.lab.contract;
 
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Runs the Gluster contract against the simulator. */
 class SimulatedGlusterTest extends GlusterContract {

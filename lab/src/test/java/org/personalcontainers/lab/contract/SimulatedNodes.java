@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.lab.sim.world.BlockImages;
 import org.personalcontainers.lab.sim.world.EffectListener;
 import org.personalcontainers.lab.sim.world.Machine;

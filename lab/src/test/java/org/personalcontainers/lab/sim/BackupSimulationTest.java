@@ -28,9 +28,9 @@ import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -137,7 +137,7 @@ final class BackupSimulationTest {
   private static OperationId reboot(OperationSimulation cluster) throws InterruptedException {
     var request =
         new MaintenanceStatus.Request(
-            OperationTask.MaintainNodes.Work.REBOOT, Optional.empty(), Optional.empty(), true);
+            MaintenanceTask.MaintainNodes.Work.REBOOT, Optional.empty(), Optional.empty(), true);
     return cluster.maintenance().start(ADMIN, request).operations().getFirst().id();
   }
 

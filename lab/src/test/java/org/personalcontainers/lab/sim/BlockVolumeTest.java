@@ -28,9 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.BlockLedger;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
@@ -43,13 +42,14 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BlockStatus;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.lab.sim.CrashInjector.ReachedPoint;
 import org.personalcontainers.lab.sim.CrashInjector.Victim;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
@@ -117,7 +117,7 @@ final class BlockVolumeTest {
         world ->
             planFilter =
                 plan -> {
-                  if (plan.steps().stream().anyMatch(SwarmStep.LabelNode.class::isInstance)) {
+                  if (plan.steps().stream().anyMatch(MemberStep.LabelNode.class::isInstance)) {
                     times.add(world.now());
                   }
                   return plan;
@@ -328,7 +328,7 @@ final class BlockVolumeTest {
     at(
         61_000,
         new ScenarioEvent.OperationRequested(
-            new OperationTask.ReplaceNode(pi(1), pi(4), List.of(brick))));
+            new MaintenanceTask.ReplaceNode(pi(1), pi(4), List.of(brick))));
     for (seed = 1; seed <= 5; seed++) {
       assertConverges();
       assertTrue(inputs.getLast().isRemoved(pi(1)), inputs.getLast().ledger().operations() + "");
@@ -344,14 +344,14 @@ final class BlockVolumeTest {
     at(
         1_000,
         new ScenarioEvent.OperationRequested(
-            new OperationTask.ReplaceNode(pi(3), pi(4), List.of(brick))));
+            new MaintenanceTask.ReplaceNode(pi(3), pi(4), List.of(brick))));
 
     assertConverges();
 
     var detaching =
         inputs.stream()
             .map(input -> new Planner().plan(input).steps())
-            .filter(steps -> steps.stream().anyMatch(StorageStep.DetachPeer.class::isInstance))
+            .filter(steps -> steps.stream().anyMatch(PoolStep.DetachPeer.class::isInstance))
             .findFirst()
             .orElseThrow();
     assertEquals(
@@ -364,7 +364,7 @@ final class BlockVolumeTest {
     at(
         0,
         new ScenarioEvent.OperationRequested(
-            new OperationTask.ReplaceNode(pi(1), pi(5), List.of())));
+            new MaintenanceTask.ReplaceNode(pi(1), pi(5), List.of())));
 
     assertConverges();
 

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.Plan;
@@ -32,12 +32,14 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
@@ -135,7 +137,7 @@ final class BrickChangeSimulationTest {
         step -> {
           switch (step) {
             case HostStep.StartJob(var node, _, BackgroundJob.AwaitMounts _) -> checked.add(node);
-            case StorageStep.SetVolumeOptions set when resumesHealing(set) ->
+            case VolumeStep.SetVolumeOptions set when resumesHealing(set) ->
                 checkedAtHeal.add(checked.size());
             default -> {}
           }
@@ -155,9 +157,9 @@ final class BrickChangeSimulationTest {
         List.of(edit(0, change.after)),
         step -> {
           switch (step) {
-            case StorageStep.AddBricks _ -> order.add("pause");
+            case BrickStep.AddBricks _ -> order.add("pause");
             case HostStep.StartJob(_, _, BackgroundJob.LookUpFiles _) -> order.add("look up");
-            case StorageStep.SetVolumeOptions set when resumesHealing(set) -> order.add("resume");
+            case VolumeStep.SetVolumeOptions set when resumesHealing(set) -> order.add("resume");
             default -> {}
           }
         });
@@ -185,7 +187,7 @@ final class BrickChangeSimulationTest {
         step -> {
           switch (step) {
             case HostStep.StartJob(var node, _, BackgroundJob.HoldMounts _) -> held.add(node);
-            case StorageStep.AddBricks _ -> heldAtAddition.add(held.size());
+            case BrickStep.AddBricks _ -> heldAtAddition.add(held.size());
             default -> {}
           }
         });
@@ -241,11 +243,11 @@ final class BrickChangeSimulationTest {
             edit(10_000, change.after)),
         steps::add);
 
-    assertTrue(steps.stream().anyMatch(StorageStep.RemoveBricks.class::isInstance));
+    assertTrue(steps.stream().anyMatch(BrickStep.RemoveBricks.class::isInstance));
   }
 
   private static boolean resumesHealing(Step step) {
-    return step instanceof StorageStep.SetVolumeOptions set
+    return step instanceof VolumeStep.SetVolumeOptions set
         && set.options().containsKey(GlusterVolume.SELF_HEAL_OPTION);
   }
 
@@ -292,7 +294,7 @@ final class BrickChangeSimulationTest {
         events,
         step -> {
           switch (step) {
-            case StorageStep.ReplaceBrick _ -> order.add("replace");
+            case BrickStep.ReplaceBrick _ -> order.add("replace");
             case HostStep.StartJob(_, _, BackgroundJob.LookUpFiles _) -> order.add("look up");
             case WriteLedger(LedgerEntry.BricksVerified _) -> order.add("verify");
             default -> {}
@@ -306,7 +308,8 @@ final class BrickChangeSimulationTest {
   void replacesRunningNodeDespitePowerCut() {
     NodeName old = SpecGenerator.name(4);
     BrickLocation brick = new BrickLocation(old, on(4).brickRoot(), 1, new BrickId("old"));
-    OperationTask task = new OperationTask.ReplaceNode(old, SpecGenerator.name(3), List.of(brick));
+    OperationTask task =
+        new MaintenanceTask.ReplaceNode(old, SpecGenerator.name(3), List.of(brick));
     for (long seed = 1; seed <= SEEDS; seed++) {
       SimRandom random = SimRandom.of(seed);
       List<ScheduledEvent> events =

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.check.PlanInvariant;
 import org.personalcontainers.core.check.PlanValidator;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SplitBrainChoice;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -22,10 +22,10 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.VolumeFilePath;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.VolumeFilePath;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.manager.control.planner.Planner;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
@@ -56,8 +56,7 @@ final class HealOperationsTest {
     assertEquals(1, run().interventions().approvals());
     assertEquals(List.of("save pi1", "save pi3", "overwrite pi1"), List.copyOf(jobs.keySet()));
     assertEquals(Operation.State.SUCCEEDED, operation().state());
-    assertEquals(
-        new OperationTask.ResolveSplitBrain(DOCKER, "saved", List.of()), operation().task());
+    assertEquals(new VolumeTask.ResolveSplitBrain(DOCKER, "saved", List.of()), operation().task());
   }
 
   @Test
@@ -74,7 +73,7 @@ final class HealOperationsTest {
   @Test
   void fullHealChecksEachDataBrick() {
     yaml += ARBITER;
-    at(START, new ScenarioEvent.OperationRequested(new OperationTask.HealFiles(DOCKER, true)));
+    at(START, new ScenarioEvent.OperationRequested(new VolumeTask.HealFiles(DOCKER, true)));
 
     assertEquals(0, run().interventions().approvals());
     assertEquals(List.of("check pi1", "check pi2", "heal pi1"), List.copyOf(jobs.keySet()));
@@ -118,7 +117,7 @@ final class HealOperationsTest {
     at(
         START,
         new ScenarioEvent.OperationRequested(
-            new OperationTask.ResolveSplitBrain(DOCKER, "saved", List.of(file))));
+            new VolumeTask.ResolveSplitBrain(DOCKER, "saved", List.of(file))));
     at(START + 5_000, new ScenarioEvent.Approved());
   }
 

@@ -21,11 +21,11 @@ import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Distorts the planner's input. */
 final class InputMutations {

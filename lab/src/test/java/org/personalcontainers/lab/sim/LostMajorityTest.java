@@ -22,7 +22,6 @@ import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.health.StorageRecoveryAssessment;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -40,9 +39,10 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.lab.sim.CrashInjector.ReachedPoint;
 import org.personalcontainers.lab.sim.CrashInjector.Victim;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
@@ -76,7 +76,7 @@ final class LostMajorityTest {
     assertTrue(
         steps.stream()
             .anyMatch(step ->
-                step instanceof StorageStep.RemoveBricks remove
+                step instanceof BrickStep.RemoveBricks remove
                     && remove.formerPeers().orElseThrow().keySet().equals(LOST)));
     assertEquals(List.of(pi(2)), brickNodes());
   }
@@ -117,7 +117,7 @@ final class LostMajorityTest {
 
     assertEquals(List.of(pi(1), pi(3), pi(2)), brickNodes());
     assertEquals(SurvivingBricks.Outcome.ARBITER_ONLY, assess(List.of()).outcome());
-    assertTrue(steps.stream().noneMatch(StorageStep.RemoveBricks.class::isInstance));
+    assertTrue(steps.stream().noneMatch(BrickStep.RemoveBricks.class::isInstance));
     assertEquals(
         Optional.of(
             "the cluster is recovered; volume docker has no copy left and stays unavailable"),
@@ -247,7 +247,7 @@ final class LostMajorityTest {
 
     Simulation.run(1, new Scenario(spec, events, END), planner, RunHistory.Tracing.OFF);
 
-    assertEquals(Set.of(SwarmStep.ForceNewSwarm.class, StorageStep.RemoveBricks.class), rejected);
+    assertEquals(Set.of(DaemonStep.ForceNewSwarm.class, BrickStep.RemoveBricks.class), rejected);
   }
 
   private void lose(SortedSet<NodeName> nodes) {

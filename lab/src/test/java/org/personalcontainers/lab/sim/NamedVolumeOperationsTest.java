@@ -13,11 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.compose.DesiredStack;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.DataTask.MoveData.Copy;
+import org.personalcontainers.core.operation.DataTask.Phase;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.DataTask.Phase;
-import org.personalcontainers.core.operation.OperationTask.MoveData.Copy;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
@@ -59,7 +61,7 @@ final class NamedVolumeOperationsTest {
   @MethodSource("routes")
   void copiesAllDataAfterAnyCrash(List<Copy> route) {
     var task =
-        new OperationTask.MoveData(
+        new DataTask.MoveData(
             STACK,
             DATA.value(),
             route,
@@ -86,7 +88,7 @@ final class NamedVolumeOperationsTest {
     deploy(BLOCK, 1000);
 
     crashAtEveryPoint(
-        new OperationTask.MoveBlockVolume(STACK, DATA, PI2),
+        new BlockVolumeTask.MoveBlockVolume(STACK, DATA, PI2),
         (_, world) -> assertEquals(1, world.blockImages().writers(DATA).size()));
 
     run();
@@ -98,7 +100,8 @@ final class NamedVolumeOperationsTest {
     deploy(BLOCK, 1000);
     at(
         START,
-        new ScenarioEvent.OperationRequested(new OperationTask.MoveBlockVolume(STACK, DATA, PI2)));
+        new ScenarioEvent.OperationRequested(
+            new BlockVolumeTask.MoveBlockVolume(STACK, DATA, PI2)));
     at(START, new ScenarioEvent.DaemonUnresponsive(PI2, SimDaemon.HOST, 20_000));
     faultsEnd = START + 30_000;
 
@@ -117,7 +120,7 @@ final class NamedVolumeOperationsTest {
     at(START - 1, new ScenarioEvent.StackChanged(STACK, new DesiredStack.Removed()));
 
     crashAtEveryPoint(
-        new OperationTask.DeleteData(Optional.of(STACK), List.of(BLOCK), PI2, Phase.PREPARING),
+        new DataTask.DeleteData(Optional.of(STACK), List.of(BLOCK), PI2, Phase.PREPARING),
         (state, world) -> {
           boolean kept = state != Operation.State.SUCCEEDED;
           assertEquals(kept, world.blockImages().exists(DATA));
@@ -133,8 +136,7 @@ final class NamedVolumeOperationsTest {
     at(
         START,
         new ScenarioEvent.OperationRequested(
-            new OperationTask.DeleteData(
-                Optional.of(STACK), List.of(BLOCK), PI2, Phase.PREPARING)));
+            new DataTask.DeleteData(Optional.of(STACK), List.of(BLOCK), PI2, Phase.PREPARING)));
 
     assertEquals(new Outcome.Converged(), run().outcome());
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
@@ -19,13 +18,19 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Distorts the planner's output. */
@@ -67,8 +72,8 @@ final class PlanMutations {
                       new LedgerEntry.VolumePending(
                           pending.volume(),
                           pending.bricks().stream().map(PlanMutations::first).toList()));
-              case StorageStep.CreateVolume create ->
-                  new StorageStep.CreateVolume(
+              case VolumeStep.CreateVolume create ->
+                  new VolumeStep.CreateVolume(
                       create.node(),
                       create.volume(),
                       create.bricks().stream().map(PlanMutations::first).toList(),
@@ -81,8 +86,8 @@ final class PlanMutations {
                           new VolumeRecord.BrickReplacement(
                               pending.replacement().oldBrick(),
                               first(pending.replacement().newBrick()))));
-              case StorageStep.ReplaceBrick replace ->
-                  new StorageStep.ReplaceBrick(
+              case BrickStep.ReplaceBrick replace ->
+                  new BrickStep.ReplaceBrick(
                       replace.node(),
                       replace.volume(),
                       replace.expected(),
@@ -108,11 +113,11 @@ final class PlanMutations {
         plan,
         step ->
             switch (step) {
-              case SwarmStep.SetAvailability s ->
-                  new SwarmStep.SetAvailability(
+              case MemberStep.SetAvailability s ->
+                  new MemberStep.SetAvailability(
                       s.node(), s.member(), s.name(), s.availability(), s.version() - 1);
-              case SwarmStep.PromoteNode s ->
-                  new SwarmStep.PromoteNode(s.node(), s.member(), s.name(), s.version() - 1);
+              case MemberStep.PromoteNode s ->
+                  new MemberStep.PromoteNode(s.node(), s.member(), s.name(), s.version() - 1);
               case SwarmStep.SetHeartbeat s ->
                   new SwarmStep.SetHeartbeat(s.node(), s.swarm(), s.heartbeat(), s.version() - 1);
               case WriteLedger ledgerWrite -> ledgerWrite;
@@ -133,8 +138,8 @@ final class PlanMutations {
   }
 
   private static boolean addsManager(Step step) {
-    return step instanceof SwarmStep.PromoteNode
-        || (step instanceof SwarmStep.JoinSwarm join && join.role() == SwarmRole.MANAGER);
+    return step instanceof MemberStep.PromoteNode
+        || (step instanceof DaemonStep.JoinSwarm join && join.role() == SwarmRole.MANAGER);
   }
 
   /** Adds steps for unreachable nodes. */
@@ -153,17 +158,17 @@ final class PlanMutations {
   /** Adds a second disruptive step to a plan that already has one. */
   static Plan secondDisruption(PlanFunction planner, PlanningInput input) {
     Plan plan = planner.plan(input);
-    Optional<SwarmStep.SetAvailability> first =
+    Optional<MemberStep.SetAvailability> first =
         plan.steps().stream()
-            .filter(SwarmStep.SetAvailability.class::isInstance)
-            .map(SwarmStep.SetAvailability.class::cast)
+            .filter(MemberStep.SetAvailability.class::isInstance)
+            .map(MemberStep.SetAvailability.class::cast)
             .filter(step -> step.impact() == Impact.DISRUPTIVE)
             .findFirst();
     return first.map(step -> with(plan, next(planner, input, step))).orElse(plan);
   }
 
   private static List<Step> next(
-      PlanFunction planner, PlanningInput input, SwarmStep.SetAvailability first) {
+      PlanFunction planner, PlanningInput input, MemberStep.SetAvailability first) {
     ClusterSpec spec = input.spec();
     NodeSpec node = spec.nodes().get(first.name());
     if (node == null) {
@@ -193,11 +198,12 @@ final class PlanMutations {
               .filter(SwarmMembership.Inactive.class::isInstance)
               .isPresent()) {
         more.add(
-            new SwarmStep.InitSwarm(node.name(), node.address(), SwarmStep.InitSwarm.DEFAULT_POOL));
+            new DaemonStep.InitSwarm(
+                node.name(), node.address(), DaemonStep.InitSwarm.DEFAULT_POOL));
       }
     }
     List<Step> steps = new ArrayList<>(more);
-    plan.steps().stream().filter(s -> !(s instanceof SwarmStep.JoinSwarm)).forEach(steps::add);
+    plan.steps().stream().filter(s -> !(s instanceof DaemonStep.JoinSwarm)).forEach(steps::add);
     return new Plan(steps, plan.waiting());
   }
 
@@ -224,7 +230,7 @@ final class PlanMutations {
   static Plan handshakesIgnored(Plan plan) {
     return new Plan(
         plan.steps().stream()
-            .filter(step -> !(step instanceof StorageStep.CompleteHandshake))
+            .filter(step -> !(step instanceof GlusterdStep.CompleteHandshake))
             .toList(),
         plan.waiting());
   }

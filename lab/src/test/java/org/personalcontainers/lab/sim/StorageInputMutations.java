@@ -7,12 +7,12 @@ import java.util.function.UnaryOperator;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Distorts the planner's input about the pool and the bricks. */
 final class StorageInputMutations {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.check.PlanInvariant;
 import org.personalcontainers.core.check.PlanValidator;
 import org.personalcontainers.core.check.PlanViolation;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
@@ -27,10 +26,12 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.lab.sim.CrashInjector.ReachedPoint;
 import org.personalcontainers.lab.sim.CrashInjector.Victim;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
@@ -124,7 +125,7 @@ final class VolumeReplicationTest {
     assertReplicates(RunHistory.Tracing.OFF);
     PlanningInput input =
         steps.entrySet().stream()
-            .filter(entry -> entry.getKey() instanceof StorageStep.AddBricks)
+            .filter(entry -> entry.getKey() instanceof BrickStep.AddBricks)
             .findFirst()
             .orElseThrow()
             .getValue();
@@ -146,14 +147,14 @@ final class VolumeReplicationTest {
     assertTrue(
         plan.steps().stream()
             .noneMatch(
-                step -> step instanceof WriteLedger || step instanceof StorageStep.RemoveBricks),
+                step -> step instanceof WriteLedger || step instanceof BrickStep.RemoveBricks),
         plan::toString);
   }
 
   private Stream<NodeStep> mountSteps() {
     return steps.keySet().stream()
         .filter(step ->
-            step instanceof StorageStep.SwitchMount || step instanceof StorageStep.UnmountDirectory)
+            step instanceof MountStep.SwitchMount || step instanceof MountStep.UnmountDirectory)
         .map(NodeStep.class::cast);
   }
 

@@ -30,9 +30,10 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepTarget;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
 import org.personalcontainers.manager.cluster.node.NodeSafetyView;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
@@ -180,9 +181,9 @@ record StatusEndpoints(
 
   private static Optional<NodeName> rebuiltNode(Step step) {
     return switch (step) {
-      case StorageStep.RestorePeer restore -> Optional.of(restore.node());
+      case GlusterdStep.RestorePeer restore -> Optional.of(restore.node());
       case WriteLedger(LedgerEntry.PeerReplaced peer) -> Optional.of(peer.node());
-      case StorageStep.ReplaceBrick replace
+      case BrickStep.ReplaceBrick replace
           when replace.oldBrick().node().equals(replace.newBrick().node()) ->
           Optional.of(replace.newBrick().node());
       default -> Optional.empty();

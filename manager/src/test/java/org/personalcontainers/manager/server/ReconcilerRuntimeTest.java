@@ -37,10 +37,10 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.cluster.join.RevocationList;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 import org.personalcontainers.manager.control.preview.ValidatingPlanner;
@@ -137,7 +137,7 @@ final class ReconcilerRuntimeTest implements ReconcileListener {
   void plansRecordsIntentAndDispatches() throws InterruptedException {
     try (ReconcilerRuntime runtime = runtime()) {
       StepRequest.Known stepRequest = next();
-      while (!(stepRequest.step() instanceof SwarmStep.InitSwarm)) {
+      while (!(stepRequest.step() instanceof DaemonStep.InitSwarm)) {
         stepRequest = next();
       }
       assertEquals(new Fence(1, 1, 1), stepRequest.fence());

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Properties;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * A brick in glusterd's state directory. No command shows its client name.

@@ -31,8 +31,8 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.BrickFileReport.ChangeType;
 import org.personalcontainers.core.status.BrickFileReport.Copy;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * Reads the copies of files in a local brick, with the changes that Gluster has recorded on them.

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * Finds files by GFID in a brick directory. The handle of a directory is a symbolic link that names

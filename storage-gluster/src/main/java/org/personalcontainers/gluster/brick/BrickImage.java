@@ -23,8 +23,8 @@ import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.status.BrickFileReport.ChangeType;
 import org.personalcontainers.core.status.DirtyShards;
-import org.personalcontainers.core.status.Gfid;
 import org.personalcontainers.core.status.ShardChecksums;
+import org.personalcontainers.core.volume.Gfid;
 
 /**
  * The copy of a block volume's image in a local brick. Shard 0 is the image's own file, and shard N

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * Handles file names as bytes. Java's strings would change a name that is not valid in the locale.

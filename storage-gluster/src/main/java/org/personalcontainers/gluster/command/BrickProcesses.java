@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * The brick and self-heal daemon processes from {@code volume status}. Gluster silently omits nodes

@@ -10,8 +10,8 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** A volume's configuration from {@code volume info}, without its runtime status. */
 public record GlusterVolumeInfo(

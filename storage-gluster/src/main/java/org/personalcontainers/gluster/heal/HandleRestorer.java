@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.status.Gfid;
+import org.personalcontainers.core.volume.Gfid;
 import org.personalcontainers.gluster.brick.BrickHandles;
 
 /**

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.command.BrickProcesses;
 
 /**

@@ -9,7 +9,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.command.GlusterCli;
 import org.personalcontainers.gluster.command.GlusterReply;
 import org.personalcontainers.gluster.command.GlusterVolumeInfo;

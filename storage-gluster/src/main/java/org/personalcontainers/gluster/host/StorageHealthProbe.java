@@ -20,7 +20,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Probes this node's bricks in the background, because a failing disk can hang. Thread-safe. */
 public final class StorageHealthProbe implements Supplier<Optional<Fact<StorageHealth>>> {

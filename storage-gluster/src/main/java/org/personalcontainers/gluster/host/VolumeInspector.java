@@ -21,7 +21,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.command.BrickProcesses;
 import org.personalcontainers.gluster.command.BrickProcesses.ProcessStatus;
 import org.personalcontainers.gluster.command.GlusterCli;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.plan.BlockPlacement;
@@ -16,8 +15,11 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**
@@ -253,7 +255,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
             && canPauseHealing()
             && holdMounts(location)) {
           steps.add(
-              new StorageStep.AddBricks(
+              new BrickStep.AddBricks(
                   executor,
                   volume(),
                   bricks.actual().id(),
@@ -270,7 +272,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   /** The step that resumes healing after a failed attempt must not undo the next pause. */
   private boolean canPauseHealing() {
     return !bricks.isHealPaused()
-        && context().runningStep(StorageStep.SetVolumeOptions.class::isInstance).isEmpty();
+        && context().runningStep(VolumeStep.SetVolumeOptions.class::isInstance).isEmpty();
   }
 
   /** Fails the operation if the new brick would fill its disk. */
@@ -389,13 +391,13 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     } else {
       boolean lossless = keepsCopies && (online || removed.stream().allMatch(context()::isBlank));
       steps.add(
-          new StorageStep.RemoveBricks(
+          new BrickStep.RemoveBricks(
               executor,
               volume(),
               report.id(),
               removed,
               remaining.size(),
-              lossless ? StorageStep.RemoveBricks.Loss.NONE : StorageStep.RemoveBricks.Loss.REPLICA,
+              lossless ? BrickStep.RemoveBricks.Loss.NONE : BrickStep.RemoveBricks.Loss.REPLICA,
               context().input().formerPeers(removed)));
     }
   }

@@ -4,13 +4,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * The bricks that the spec wants for an existing volume.
@@ -56,7 +56,7 @@ public record BrickLayout(VolumeSpec spec, List<NodeName> replicaNodes) {
   /** Returns the node that is replacing this one, or the node itself. */
   static NodeName successor(PlanningInput input, NodeName node) {
     for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.ReplaceNode task
+      if (operation.task() instanceof MaintenanceTask.ReplaceNode task
           && task.oldNode().equals(node)) {
         return task.newNode();
       }

@@ -2,12 +2,11 @@ package org.personalcontainers.gluster.plan;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Selects the nodes that host a volume's bricks, with the arbiter last. */
 final class BrickNodeSelector {
@@ -22,7 +21,9 @@ final class BrickNodeSelector {
         yield layout.hasEnoughNodes() ? layout.nodes() : nodes(created.bricks());
       }
       case VolumeRecord.Local local ->
-          OperationTask.ReplicateVolume.unfinished(input.ledger(), volume.name())
+          input
+              .ledger()
+              .unfinishedReplication(volume.name())
               .map(task -> BrickLayout.of(input, volume, List.of(task.source())).nodes())
               .orElse(List.of());
     };

@@ -2,12 +2,12 @@ package org.personalcontainers.gluster.plan;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.MaintenanceTask.ReplaceNode;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.ReplaceNode;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.OperationSteps;
@@ -19,8 +19,9 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Starts and ends the operations that change bricks: for one volume, or to replace a node. */
 record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder builder) {
@@ -39,7 +40,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
       OperationSteps steps = new OperationSteps(operation, input, builder);
       if (operation.task() instanceof ReplaceNode task) {
         replaceNode(steps, task, volumes);
-      } else if (operation.task() instanceof OperationTask.ChangeBricks task) {
+      } else if (operation.task() instanceof VolumeTask.ChangeBricks task) {
         volumes.stream()
             .filter(context -> context.spec().name().equals(task.name()))
             .findFirst()
@@ -57,12 +58,12 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
               .unrecordedChange()
               .ifPresent(entry -> builder.add(context.subject(), new WriteLedger(entry)));
           VolumeName name = context.spec().name();
-          OperationTask task = new OperationTask.ChangeBricks(name, bricks.created().bricks());
+          OperationTask task = new VolumeTask.ChangeBricks(name, bricks.created().bricks());
           if ((!bricks.matchesSpec() || hasFailed(task))
               && bricks.isRecorded(bricks.actual())
               && input.ledger().operations().runningOn(name).isEmpty()
               && !isPartOfReplacement(bricks)
-              && OperationTask.ReplicateVolume.unfinished(input.ledger(), name).isEmpty()) {
+              && input.ledger().unfinishedReplication(name).isEmpty()) {
             refusal(bricks)
                 .filter(_ -> !bricks.matchesSpec())
                 .ifPresentOrElse(
@@ -113,7 +114,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
   }
 
   private void changeBricks(
-      OperationSteps steps, OperationTask.ChangeBricks task, VolumeContext context) {
+      OperationSteps steps, VolumeTask.ChangeBricks task, VolumeContext context) {
     Optional<BrickSet> bricks = BrickSet.of(context);
     if (bricks
         .filter(set -> !set.matchesSpec())
@@ -258,8 +259,7 @@ record BrickOperationPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
           .ifPresentOrElse(
               blocker -> builder.waitFor(PeeringPlanner.SUBJECT, blocker),
               () ->
-                  builder.add(
-                      PeeringPlanner.SUBJECT, new StorageStep.DetachPeer(executor, node, id)));
+                  builder.add(PeeringPlanner.SUBJECT, new PoolStep.DetachPeer(executor, node, id)));
     }
   }
 }

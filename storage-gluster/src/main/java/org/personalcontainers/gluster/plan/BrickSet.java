@@ -6,15 +6,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.personalcontainers.core.ledger.BrickChanges;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /** The recorded bricks of a volume, compared with the spec and with Gluster's report. */
@@ -141,7 +143,7 @@ record BrickSet(
   }
 
   StorageStep resumeHealing(NodeName executor) {
-    return new StorageStep.SetVolumeOptions(
+    return new VolumeStep.SetVolumeOptions(
         executor,
         actual.name(),
         actual.id(),
@@ -151,9 +153,9 @@ record BrickSet(
   Optional<Step> runningChange() {
     VolumeName volume = actual.name();
     return context.runningStep(step ->
-        (step instanceof StorageStep.AddBricks add && add.volume().equals(volume))
-            || (step instanceof StorageStep.RemoveBricks remove && remove.volume().equals(volume))
-            || (step instanceof StorageStep.ReplaceBrick swap && swap.volume().equals(volume)));
+        (step instanceof BrickStep.AddBricks add && add.volume().equals(volume))
+            || (step instanceof BrickStep.RemoveBricks remove && remove.volume().equals(volume))
+            || (step instanceof BrickStep.ReplaceBrick swap && swap.volume().equals(volume)));
   }
 
   /** Returns whether no command is running, and every reachable member's report matches. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
 import org.personalcontainers.core.operation.BrickChecksums;
@@ -16,6 +15,7 @@ import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Compares the files of bricks while clients write. The first round reads every file. A write

@@ -9,12 +9,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SplitBrainChoice;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -22,7 +21,8 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Plans the operations that heal a volume or resolve files in split-brain. */
 record HealOperationPlanner(
@@ -30,9 +30,9 @@ record HealOperationPlanner(
   static void plan(PlanningInput input, PlanBuilder builder) {
     for (Operation operation : input.ledger().operations().running()) {
       OperationSteps steps = new OperationSteps(operation, input, builder);
-      if (operation.task() instanceof OperationTask.HealFiles task) {
+      if (operation.task() instanceof VolumeTask.HealFiles task) {
         of(steps, task.name()).ifPresent(planner -> planner.heal(task));
-      } else if (operation.task() instanceof OperationTask.ResolveSplitBrain task) {
+      } else if (operation.task() instanceof VolumeTask.ResolveSplitBrain task) {
         of(steps, task.name()).ifPresent(planner -> planner.resolve(task));
       }
     }
@@ -69,7 +69,7 @@ record HealOperationPlanner(
   }
 
   /** Gluster's own full heal reads only one brick, so it misses the files that this brick lacks. */
-  private void heal(OperationTask.HealFiles task) {
+  private void heal(VolumeTask.HealFiles task) {
     for (BrickLocation brick : task.full() ? dataBricks : List.<BrickLocation>of()) {
       BackgroundJob job = new BackgroundJob.LookUpFiles(volume, brick.path());
       if (steps
@@ -84,7 +84,7 @@ record HealOperationPlanner(
         .ifPresent(_ -> steps.succeed("no files are pending heal"));
   }
 
-  private void resolve(OperationTask.ResolveSplitBrain task) {
+  private void resolve(VolumeTask.ResolveSplitBrain task) {
     Set<NodeName> nodes = dataBricks.stream().map(BrickLocation::node).collect(Collectors.toSet());
     if (!task.files().stream().allMatch(file -> nodes.contains(file.keep()))) {
       steps.fail("a chosen node does not have a full copy of the volume");

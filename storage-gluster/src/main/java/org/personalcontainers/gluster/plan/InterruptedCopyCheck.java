@@ -5,13 +5,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Looks up all files of the source brick while new bricks are filled, and again after each reboot

@@ -2,7 +2,6 @@ package org.personalcontainers.gluster.plan;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -15,6 +14,7 @@ import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**

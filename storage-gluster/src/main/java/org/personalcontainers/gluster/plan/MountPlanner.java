@@ -7,11 +7,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -26,9 +24,11 @@ import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**
@@ -50,7 +50,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
     // The mount keeps its servers, so those of a volume that is being replicated include the future
     // bricks.
     List<NodeName> servers =
-        OperationTask.ReplicateVolume.unfinished(input.ledger(), context.spec().name()).isPresent()
+        input.ledger().unfinishedReplication(context.spec().name()).isPresent()
             ? BrickNodeSelector.of(input, context.spec())
             : created.bricks().stream().map(BrickLocation::node).toList();
     MountPrerequisites prerequisites = new MountPrerequisites(context, servers);
@@ -84,7 +84,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
   /** A node whose mount step is still running cannot run another step on that mount. */
   private boolean isMounting(NodeName node) {
     return input.observations().get(node) instanceof Observation.Reachable(var status, var jobs)
-        && jobs.stream().anyMatch(job -> job.step() instanceof StorageStep.MountVolume);
+        && jobs.stream().anyMatch(job -> job.step() instanceof MountStep.MountVolume);
   }
 
   /** Without a majority of bricks a mount hangs. It recovers by itself when the bricks return. */
@@ -161,7 +161,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
         } else {
           builder.add(
               subject,
-              new StorageStep.MountVolume(
+              new MountStep.MountVolume(
                   status.node(), volume.name(), volume.mount(), source, servers));
         }
         yield MountState.NOT_MOUNTED;
@@ -236,7 +236,7 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
   private void createTree(NodeName node, VolumeSpec volume) {
     builder.add(
         PlanSubject.Kind.DIRECTORY_TREE.named(volume.name()),
-        new StorageStep.CreateDirectories(node, volume.name(), volume.mount(), volume.tree()));
+        new MountStep.CreateDirectories(node, volume.name(), volume.mount(), volume.tree()));
   }
 
   private static Reason occupied(VolumeSpec volume, MountStatus actual) {
@@ -271,8 +271,8 @@ record MountPlanner(PlanningInput input, PlanBuilder builder) {
             case null -> {}
             case UNMANAGED ->
                 builder.add(
-                    context.subject(), new StorageStep.AdoptMount(node, volume, path, servers));
-            case UNIT_INSTALLED -> complete(new StorageStep.CompleteAdoption(node, volume, path));
+                    context.subject(), new MountStep.AdoptMount(node, volume, path, servers));
+            case UNIT_INSTALLED -> complete(new MountStep.CompleteAdoption(node, volume, path));
           }
         }
       }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Checks whether all members have completed their handshake with a node that rejoined the pool. */
 record PeerHandshakeCheck(PlanningInput input, PoolView pool) {

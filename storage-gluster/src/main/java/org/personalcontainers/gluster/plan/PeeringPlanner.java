@@ -26,10 +26,11 @@ import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Joins the nodes that host bricks into one trusted storage pool. An instance is used for one pass.
@@ -121,7 +122,7 @@ final class PeeringPlanner {
       var stuckPeer = pool.stuckHandshake(observed).get();
       builder.add(
           SUBJECT,
-          new StorageStep.CompleteHandshake(node, stuckPeer.getKey(), stuckPeer.getValue()));
+          new GlusterdStep.CompleteHandshake(node, stuckPeer.getKey(), stuckPeer.getValue()));
     } else if (pool.coordinator().isPresent() && !pool.coordinator().get().equals(node)) {
       planJoin(node, observed, recordedId, pool.coordinator().get());
     }
@@ -136,7 +137,7 @@ final class PeeringPlanner {
       builder.addWaiting(
           SUBJECT, node, new Reason.Unknown("glusterd has not reported its volumes"));
     } else {
-      builder.add(SUBJECT, new StorageStep.RestorePeer(node, observed.self(), recordedId));
+      builder.add(SUBJECT, new GlusterdStep.RestorePeer(node, observed.self(), recordedId));
     }
   }
 
@@ -271,7 +272,7 @@ final class PeeringPlanner {
     } else if (pool.hasLostPeerList()) {
       builder.addWaiting(SUBJECT, node, poolStateLost(coordinator));
     } else {
-      builder.add(SUBJECT, new StorageStep.ProbePeer(coordinator, node, recordedId));
+      builder.add(SUBJECT, new PoolStep.ProbePeer(coordinator, node, recordedId));
     }
   }
 
@@ -302,7 +303,7 @@ final class PeeringPlanner {
       builder.waitFor(SUBJECT, node, blocker.get());
     } else {
       PeerId coordinatorPeer = pool.view(coordinator).orElseThrow().self();
-      builder.add(SUBJECT, new StorageStep.ProbePeer(node, coordinator, coordinatorPeer));
+      builder.add(SUBJECT, new PoolStep.ProbePeer(node, coordinator, coordinatorPeer));
     }
   }
 
@@ -375,7 +376,7 @@ final class PeeringPlanner {
           && volumes.filter(known -> poolHasVolumes(node, known)).isPresent()) {
         PeerId self = nodeView.get().self();
         builder.add(
-            subject, new StorageStep.ResetPeer(node, self, new TreeSet<>(volumes.get().keySet())));
+            subject, new GlusterdStep.ResetPeer(node, self, new TreeSet<>(volumes.get().keySet())));
       } else {
         builder.addWaiting(subject, node, fallback);
       }

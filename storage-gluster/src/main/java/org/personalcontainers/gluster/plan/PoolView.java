@@ -22,7 +22,7 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * The desired members of the Gluster pool, together with the pool state that each of them reports.

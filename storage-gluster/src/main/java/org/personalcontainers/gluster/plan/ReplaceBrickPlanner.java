@@ -2,7 +2,6 @@ package org.personalcontainers.gluster.plan;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.ApprovalIds;
@@ -12,12 +11,13 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.step.BrickStep.ReplaceBrick;
+import org.personalcontainers.core.step.BrickStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.ReplaceBrick;
-import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**

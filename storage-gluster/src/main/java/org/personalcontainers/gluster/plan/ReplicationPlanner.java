@@ -10,13 +10,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask.ReplicateVolume;
+import org.personalcontainers.core.operation.VolumeTask.ReplicateVolume;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -27,13 +26,15 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**
@@ -50,8 +51,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
    */
   static Set<NodeName> plan(VolumeContext context, PlanBuilder builder) {
     PlanningInput input = context.input();
-    Optional<ReplicateVolume> task =
-        ReplicateVolume.unfinished(input.ledger(), context.spec().name());
+    Optional<ReplicateVolume> task = input.ledger().unfinishedReplication(context.spec().name());
     if (task.isEmpty()) {
       return Set.of();
     }
@@ -72,7 +72,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
       if (operation.task() instanceof ReplicateVolume task
           && (!input.spec().storage().volumes().containsKey(task.name())
               || (input.spec().storage().driver() == StorageSpec.Driver.LOCAL
-                  && task.cancelable(input.ledger())))) {
+                  && input.ledger().canCancel(task)))) {
         new OperationSteps(operation, input, builder)
             .fail("cluster.yml no longer lists volume " + task.name() + " as replicated");
       }
@@ -139,7 +139,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
               new LedgerEntry.DirectoryConverted(task.name(), task.source(), actual.get().id())));
     } else {
       steps.add(
-          new StorageStep.ConvertDirectory(
+          new VolumeStep.ConvertDirectory(
               task.source(),
               task.name(),
               directory,
@@ -207,7 +207,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
     } else {
       mounted.forEach(node ->
           steps.add(
-              new StorageStep.UnmountDirectory(
+              new MountStep.UnmountDirectory(
                   node, task.name(), context.spec().mount(), directory(node))));
     }
   }
@@ -222,7 +222,7 @@ record ReplicationPlanner(VolumeContext context, ReplicateVolume task, Operation
 
   private void switchMount(NodeName node, List<NodeName> servers) {
     steps.add(
-        new StorageStep.SwitchMount(
+        new MountStep.SwitchMount(
             node, task.name(), context.spec().mount(), directory(node), servers));
   }
 

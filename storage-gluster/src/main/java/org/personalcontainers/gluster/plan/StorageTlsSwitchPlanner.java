@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.LedgerEntry.StorageTlsChanged;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.ClusterTask.SwitchStorageTls;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask.SwitchStorageTls;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -19,13 +19,13 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Turns TLS on or off when cluster.yml differs from the ledger. Gluster processes with and without
@@ -159,7 +159,7 @@ record StorageTlsSwitchPlanner(PlanningInput input, PlanBuilder builder) {
                 () ->
                     volume.ifPresent(it ->
                         steps.add(
-                            new StorageStep.SetVolumeOptions(
+                            new VolumeStep.SetVolumeOptions(
                                 pool.coordinator().orElseThrow(), name, it.id(), options))));
         return false;
       }

@@ -5,7 +5,6 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
@@ -19,16 +18,18 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** A volume's spec together with its observed state. */
 record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
@@ -205,7 +206,7 @@ record VolumeContext(PlanningInput input, PoolView pool, VolumeSpec spec) {
   }
 
   boolean isCreation(Step step) {
-    return step instanceof StorageStep.CreateVolume create && create.volume().equals(spec.name());
+    return step instanceof VolumeStep.CreateVolume create && create.volume().equals(spec.name());
   }
 
   /** Returns a matching step that is running on any node. */

@@ -2,7 +2,6 @@ package org.personalcontainers.gluster.plan;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -10,10 +9,11 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**
@@ -132,7 +132,7 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
         && context.pool().isUnusedEverywhere(actual)) {
       builder.add(
           context.subject(),
-          new StorageStep.DeleteIncompleteVolume(
+          new VolumeStep.DeleteIncompleteVolume(
               blank.get().node(), context.spec().name(), actual.id(), blank.get()));
     } else {
       builder.waitFor(context.subject(), "a majority of its bricks to store the volume ID");
@@ -189,7 +189,7 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
 
   private boolean isCreatingOrDeleting(Step step) {
     return context.isCreation(step)
-        || (step instanceof StorageStep.DeleteIncompleteVolume deletion
+        || (step instanceof VolumeStep.DeleteIncompleteVolume deletion
             && deletion.volume().equals(context.spec().name()));
   }
 
@@ -224,7 +224,7 @@ record VolumeCreationPlanner(VolumeContext context, PlanBuilder builder) {
     } else {
       builder.add(
           context.subject(),
-          new StorageStep.CreateVolume(
+          new VolumeStep.CreateVolume(
               context.pool().coordinator().orElseThrow(),
               context.spec().name(),
               locations,

@@ -5,12 +5,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -23,10 +22,11 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Plans the operations that delete a volume: after one approval, they unmount it everywhere, delete
@@ -36,7 +36,7 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
     for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.DeleteVolume(VolumeName name)) {
+      if (operation.task() instanceof VolumeTask.DeleteVolume(VolumeName name)) {
         OperationSteps steps = new OperationSteps(operation, input, builder);
         VolumeRecord record = input.ledger().volumes().get(name);
         if (record == null) {
@@ -123,7 +123,7 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
           .filter(this::canDelete)
           .findFirst()
           .ifPresentOrElse(
-              status -> steps.add(new StorageStep.DeleteVolume(status.node(), name, volume.id())),
+              status -> steps.add(new VolumeStep.DeleteVolume(status.node(), name, volume.id())),
               () -> steps.waitFor("all Gluster peers to be connected"));
     }
 

@@ -3,10 +3,9 @@ package org.personalcontainers.gluster.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -17,9 +16,13 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Reduces the volumes that lost their quorum to the surviving bricks, and detaches the lost peers.
@@ -62,7 +65,7 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
         .ledger()
         .operations()
         .recovery()
-        .<Set<NodeName>>map(OperationTask.RecoverCluster::lostNodes)
+        .<Set<NodeName>>map(ClusterTask.RecoverCluster::lostNodes)
         .orElse(Set.of());
   }
 
@@ -124,17 +127,17 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
           context.subject(), new WriteLedger(new LedgerEntry.BricksRemoved(actual.name(), others)));
     } else if (actual.bricks().stream()
         .anyMatch(brick -> isAmong(context, brick, sources) && !brick.isOnline())) {
-      addCommand(context.subject(), new StorageStep.StartVolume(node, actual.name(), actual.id()));
+      addCommand(context.subject(), new VolumeStep.StartVolume(node, actual.name(), actual.id()));
     } else {
       addCommand(
           context.subject(),
-          new StorageStep.RemoveBricks(
+          new BrickStep.RemoveBricks(
               node,
               actual.name(),
               actual.id(),
               others,
               sources.size(),
-              StorageStep.RemoveBricks.Loss.LOST_NODES,
+              BrickStep.RemoveBricks.Loss.LOST_NODES,
               input.formerPeers(others)));
     }
   }
@@ -155,7 +158,7 @@ record VolumeRecoveryPlanner(PlanningInput input, PoolView pool, PlanBuilder bui
 
   private void detach(NodeName node, NodeName lost, PeerId id) {
     if (pool.view(node).orElseThrow().peers().containsKey(id)) {
-      addCommand(SUBJECT, new StorageStep.DetachPeer(node, lost, id));
+      addCommand(SUBJECT, new PoolStep.DetachPeer(node, lost, id));
     } else {
       builder.add(SUBJECT, new WriteLedger(new LedgerEntry.PeerDetached(lost, id)));
     }

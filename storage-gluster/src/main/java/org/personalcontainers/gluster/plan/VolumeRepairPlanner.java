@@ -5,7 +5,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -17,7 +16,10 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 
 /**
@@ -185,7 +187,7 @@ record VolumeRepairPlanner(
             .filter(it -> pool.volume(it, actual.name()).filter(this::isRecorded).isPresent())
             .findFirst()
             .orElse(coordinator);
-    return new StorageStep.HealVolume(node, actual.name(), actual.id());
+    return new VolumeStep.HealVolume(node, actual.name(), actual.id());
   }
 
   private boolean isRecorded(GlusterVolume volume) {
@@ -202,7 +204,7 @@ record VolumeRepairPlanner(
       builder.waitFor(context.subject(), "glusterd to be configured");
     } else if (!missing.isEmpty()) {
       command(coordinator ->
-              new StorageStep.SetVolumeOptions(coordinator, actual.name(), actual.id(), missing))
+              new VolumeStep.SetVolumeOptions(coordinator, actual.name(), actual.id(), missing))
           .ifPresent(this::addCommand);
     } else {
       new VolumeStartPlanner(context, created, builder).plan(actual, this::addCommand);
@@ -266,8 +268,7 @@ record VolumeRepairPlanner(
         context
             .pool()
             .coordinator()
-            .map(
-                coordinator -> new StorageStep.StartVolume(coordinator, actual.name(), actual.id()))
+            .map(coordinator -> new VolumeStep.StartVolume(coordinator, actual.name(), actual.id()))
             .ifPresent(dispatch);
       }
     }
@@ -314,7 +315,7 @@ record VolumeRepairPlanner(
       for (BrickLocation location : created.bricks()) {
         if (actual.bricks().stream()
             .anyMatch(brick -> context.isAt(brick, location) && canStart(brick))) {
-          dispatch.accept(new StorageStep.StartBrick(location.node(), actual.name(), actual.id()));
+          dispatch.accept(new GlusterdStep.StartBrick(location.node(), actual.name(), actual.id()));
         }
       }
       if (actual.hasSelfHealOffline()) {

@@ -13,7 +13,7 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.command.GlusterCli;
 import org.personalcontainers.gluster.host.GlusterSamples;
 import org.personalcontainers.gluster.host.ScriptedCommandRunner;

@@ -13,7 +13,7 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.command.BrickProcesses;
 import org.personalcontainers.gluster.command.GlusterCli.XmlElementParser;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;

@@ -24,9 +24,9 @@ import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeFilePath;
 import org.personalcontainers.gluster.brick.RawPaths;
 import org.personalcontainers.gluster.host.ScriptedCommandRunner;
 

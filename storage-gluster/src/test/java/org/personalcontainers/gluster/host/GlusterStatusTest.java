@@ -16,7 +16,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.command.GlusterVolumeInfo;
 
 /** Tests reading the pool and its volumes. A failure must never be reported as an absence. */

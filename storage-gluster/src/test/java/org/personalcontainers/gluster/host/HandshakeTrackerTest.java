@@ -12,7 +12,7 @@ import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPeer.Connection;
 import org.personalcontainers.core.status.GlusterPeer.State;
 import org.personalcontainers.core.status.GlusterPool;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 class HandshakeTrackerTest {
   private static final PeerId SECOND = new PeerId("second");

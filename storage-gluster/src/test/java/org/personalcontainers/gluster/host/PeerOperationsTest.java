@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Tests restoring a daemon's UUID and resetting its pool state. */
 class PeerOperationsTest {

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
@@ -23,8 +22,8 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
 import org.personalcontainers.core.operation.JobStatus;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -34,11 +33,12 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.brick.BrickChecksumCalculator;
 
 /** Runs the verifier and its jobs on two directories of one node. */
@@ -105,7 +105,7 @@ final class BrickVerifierTest {
   private Optional<String> verify(Instant now) throws IOException {
     Operations operations =
         Operations.NONE.withStarted(
-            new OperationTask.ChangeBricks(new VolumeName("docker"), bricks), "test", 1);
+            new VolumeTask.ChangeBricks(new VolumeName("docker"), bricks), "test", 1);
     Ledger ledger = Ledger.empty(new ClusterId("home")).with(operations);
     NodeStatus status = NodeStatus.builder(NODE).build();
     for (int pass = 0; pass < 2 * ChecksumBrick.LAST_ROUND; pass++) {

@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
@@ -19,8 +18,8 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -30,11 +29,12 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
 
 final class InterruptedCopyCheckTest {
   private static final VolumeName VOLUME = new VolumeName("docker");
@@ -54,7 +54,7 @@ final class InterruptedCopyCheckTest {
 
   private final Operations operations =
       Operations.NONE.withStarted(
-          new OperationTask.ChangeBricks(VOLUME, List.of(SOURCE, ADDED)), "test", 1);
+          new VolumeTask.ChangeBricks(VOLUME, List.of(SOURCE, ADDED)), "test", 1);
   private final Operation operation = operations.all().getFirst();
   private final SortedMap<NodeName, NodeStatus> nodes = new TreeMap<>();
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.json.PendingUpdates;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.NodeName;
@@ -30,7 +30,7 @@ public record MaintenanceStatus(
    * @param force whether to accept the current findings; quorum and heals are still checked
    */
   public record Request(
-      OperationTask.MaintainNodes.Work work,
+      MaintenanceTask.MaintainNodes.Work work,
       Optional<NodeName> node,
       Optional<String> version,
       boolean force) {

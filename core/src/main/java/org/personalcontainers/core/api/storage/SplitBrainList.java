@@ -3,8 +3,8 @@ package org.personalcontainers.core.api.storage;
 import java.util.List;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickFileReport;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * The files of a volume that are in split-brain.

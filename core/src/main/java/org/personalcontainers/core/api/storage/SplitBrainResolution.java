@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**
  * An operation that resolves files in split-brain.

@@ -2,7 +2,7 @@ package org.personalcontainers.core.api.storage;
 
 import java.util.List;
 import org.personalcontainers.core.api.control.OperationList;
-import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * The operation that deletes a volume. It changes nothing until it is approved.

@@ -2,10 +2,10 @@ package org.personalcontainers.lab.sim.world;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.lab.sim.world.GlusterFiles.BrickEntry;
 import org.personalcontainers.lab.sim.world.GlusterFiles.Definition;
 

@@ -3,14 +3,14 @@ package org.personalcontainers.lab.sim.world;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** The brick directories on one disk. */
 record BrickFiles(SortedMap<VolumeName, Root> roots) {

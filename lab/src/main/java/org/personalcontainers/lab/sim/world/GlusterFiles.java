@@ -3,15 +3,15 @@ package org.personalcontainers.lab.sim.world;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** The on-disk state of glusterd: its UUID, its peers and its volumes. */
 record GlusterFiles(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.lab.sim.world.GlusterFiles.Definition;
 import org.personalcontainers.lab.sim.world.GlusterFiles.PeerEntry;
 import org.personalcontainers.lab.sim.world.Glusterd.Link;

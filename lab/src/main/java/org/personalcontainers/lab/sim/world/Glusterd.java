@@ -10,7 +10,7 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 
 /** The in-memory state of a glusterd and the brick processes that it started. */
 final class Glusterd {

@@ -7,9 +7,9 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Manual actions on one machine that no step performs. */
 public final class ManualActions {

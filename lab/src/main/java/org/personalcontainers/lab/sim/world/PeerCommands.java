@@ -6,7 +6,7 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.lab.sim.world.GlusterFiles.PeerEntry;
 import org.personalcontainers.lab.sim.world.Glusterd.Link.LinkState;
 

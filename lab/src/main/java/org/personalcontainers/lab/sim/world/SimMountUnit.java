@@ -3,7 +3,7 @@ package org.personalcontainers.lab.sim.world;
 import java.util.List;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** A systemd mount unit. */
 record SimMountUnit(VolumeName volume, MountStatus.Source source, List<NodeName> servers) {}

@@ -14,7 +14,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.lab.sim.world.GlusterFiles.Definition;
 
 /** The mounts of one machine, and the mount units that keep retrying. */

@@ -13,7 +13,6 @@ import java.util.function.UnaryOperator;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
@@ -33,7 +32,6 @@ import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GroupId;
@@ -42,10 +40,12 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.DiskUsage;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.ShareStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.MacvlanRoute;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** The host port of a simulated machine. */
 final class SimulatedHost implements HostSystem {

@@ -13,8 +13,8 @@ import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.VolumeId;
 import org.personalcontainers.lab.sim.world.GlusterFiles.BrickEntry;
 import org.personalcontainers.lab.sim.world.GlusterFiles.Definition;
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.StorageTlsStatus;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** All simulated machines, the network between them and the clock. Not thread-safe. */
 public final class World {

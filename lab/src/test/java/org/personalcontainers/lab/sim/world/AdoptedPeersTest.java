@@ -25,11 +25,13 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Tests pool steps on pi1, whose pool knows pi2 by its domain name and pi3 by its address. */
 class AdoptedPeersTest {
@@ -41,18 +43,18 @@ class AdoptedPeersTest {
 
   @Test
   void removesBricksOfLostPeersAndDetachesThem() {
-    NodeStep detach = new StorageStep.DetachPeer(pi(1), pi(3), cluster.peer(3));
+    NodeStep detach = new PoolStep.DetachPeer(pi(1), pi(3), cluster.peer(3));
     assertInstanceOf(StepResult.Retry.class, execute(detach));
     lockOutPeers();
 
     execute(
-        new StorageStep.RemoveBricks(
+        new BrickStep.RemoveBricks(
             pi(1),
             DOCKER,
             volume.id(),
             List.of(location(2, 1), location(3, 1)),
             1,
-            StorageStep.RemoveBricks.Loss.LOST_NODES,
+            BrickStep.RemoveBricks.Loss.LOST_NODES,
             former));
     execute(detach);
 
@@ -67,13 +69,13 @@ class AdoptedPeersTest {
     cluster.assertDone(new StorageStep.CreateBrick(pi(1), DOCKER, location(1, 2)));
 
     execute(
-        new StorageStep.ReplaceBrick(
+        new BrickStep.ReplaceBrick(
             pi(1),
             DOCKER,
             volume.id(),
             location(3, 1),
             location(1, 2),
-            StorageStep.ReplaceBrick.Loss.REPLICA,
+            BrickStep.ReplaceBrick.Loss.REPLICA,
             former));
 
     assertEquals(List.of("replace 192.168.1.13"), commands);

@@ -16,9 +16,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
-import org.personalcontainers.core.status.MountStatus;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Tests how bricks behave when machines, disks and processes fail and return. */
 class BrickFailureTest {
@@ -75,7 +77,7 @@ class BrickFailureTest {
     cluster.world.advance(seconds(30));
     assertEquals(1, at(known(cluster.observe(3).bricks()), DOCKER).bricks().size());
     assertEquals(Brick.State.OFFLINE, brick(cluster, 1, 3));
-    cluster.assertDone(new StorageStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
+    cluster.assertDone(new VolumeStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
     assertEquals(Brick.State.ONLINE, brick(cluster, 1, 3));
   }
 
@@ -99,7 +101,7 @@ class BrickFailureTest {
     cluster.machine(2).boot();
     cluster.world.advance(seconds(30));
     assertEquals(Brick.State.OFFLINE, brick(cluster, 1, 3));
-    cluster.assertDone(new StorageStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
+    cluster.assertDone(new VolumeStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
     assertEquals(Brick.State.ONLINE, brick(cluster, 1, 3));
   }
 
@@ -108,7 +110,7 @@ class BrickFailureTest {
     WorldFixture cluster = WorldFixture.converged();
     cluster.machine(2).crashBricks();
     cluster.machine(3).crashBricks();
-    StorageStep start = new StorageStep.StartBrick(pi(2), DOCKER, cluster.volume(1).id());
+    StorageStep start = new GlusterdStep.StartBrick(pi(2), DOCKER, cluster.volume(1).id());
     cluster.assertDone(start);
     assertEquals(Brick.State.ONLINE, brick(cluster, 1, 2));
     assertEquals(Brick.State.OFFLINE, brick(cluster, 1, 3));
@@ -123,7 +125,7 @@ class BrickFailureTest {
     cluster.machine(3).manually().killSelfHealDaemon();
     cluster.world.advance(seconds(30));
     assertEquals(Optional.of(Set.of(cluster.peer(3))), cluster.volume(1).selfHealOffline());
-    cluster.assertDone(new StorageStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
+    cluster.assertDone(new VolumeStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
     assertEquals(Optional.of(Set.of()), cluster.volume(1).selfHealOffline());
   }
 
@@ -132,7 +134,7 @@ class BrickFailureTest {
     WorldFixture cluster = WorldFixture.converged();
     DiskSnapshot old = cluster.machine(3).snapshot();
     cluster.assertDone(
-        new StorageStep.SetVolumeOptions(pi(1), DOCKER, cluster.volume(1).id(), options("new")));
+        new VolumeStep.SetVolumeOptions(pi(1), DOCKER, cluster.volume(1).id(), options("new")));
     cluster.machine(3).restore(old);
     cluster.machine(3).boot();
     cluster.world.advance(seconds(30));

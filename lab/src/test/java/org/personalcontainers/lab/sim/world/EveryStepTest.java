@@ -26,19 +26,24 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.BrickStep.ReplaceBrick.Loss;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 class EveryStepTest {
   private final WorldFixture cluster = WorldFixture.converged();
@@ -63,11 +68,11 @@ class EveryStepTest {
     long before = cluster.world.changes();
     assertEquals(
         new StepResult.Done(),
-        cluster.execute(new StorageStep.ProbePeer(pi(1), pi(2), cluster.peer(2))));
+        cluster.execute(new PoolStep.ProbePeer(pi(1), pi(2), cluster.peer(2))));
     assertEquals(
         new StepResult.Done(),
         cluster.execute(
-            new StorageStep.CreateVolume(
+            new VolumeStep.CreateVolume(
                 pi(1),
                 WorldFixture.DOCKER,
                 List.of(
@@ -84,9 +89,9 @@ class EveryStepTest {
   void labelsNodeWhoseVersionChangedAfterThePlan() {
     SwarmNode member = cluster.member(1, 3);
     var labels = new TreeMap<>(Map.of(new LabelName("media"), "true"));
-    NodeStep label = new SwarmStep.LabelNode(pi(1), member.id(), pi(3), member.labels(), labels);
+    NodeStep label = new MemberStep.LabelNode(pi(1), member.id(), pi(3), member.labels(), labels);
     cluster.assertDone(
-        new SwarmStep.SetAvailability(
+        new MemberStep.SetAvailability(
             pi(1), member.id(), pi(3), Availability.PAUSE, member.version()));
 
     cluster.assertDone(label);
@@ -99,25 +104,25 @@ class EveryStepTest {
     SwarmNode member = cluster.member(1, 3);
     TreeMap<LabelName, String> labels = new TreeMap<>();
     labels.put(new LabelName("media"), "true");
-    NodeStep label = new SwarmStep.LabelNode(pi(1), member.id(), pi(3), member.labels(), labels);
+    NodeStep label = new MemberStep.LabelNode(pi(1), member.id(), pi(3), member.labels(), labels);
     cluster.assertDone(label);
     cluster.assertDone(label);
     assertInstanceOf(
         StepResult.Stale.class,
         cluster.execute(
-            new SwarmStep.SetAvailability(
+            new MemberStep.SetAvailability(
                 pi(1), member.id(), pi(3), Availability.DRAIN, member.version())));
     cluster.assertDone(
-        new SwarmStep.SetAvailability(
+        new MemberStep.SetAvailability(
             pi(2), member.id(), pi(3), Availability.DRAIN, cluster.member(1, 3).version()));
     cluster.assertDone(
-        new SwarmStep.DemoteNode(pi(1), member.id(), pi(3), cluster.member(1, 3).version()));
+        new MemberStep.DemoteNode(pi(1), member.id(), pi(3), cluster.member(1, 3).version()));
     cluster.world.advance(Duration.ofSeconds(2));
     assertEquals(
         new SwarmMembership.Member(member.id(), SwarmRole.WORKER, Optional.empty()),
         known(cluster.observe(3).swarm()));
     cluster.assertDone(
-        new SwarmStep.PromoteNode(pi(1), member.id(), pi(3), cluster.member(1, 3).version()));
+        new MemberStep.PromoteNode(pi(1), member.id(), pi(3), cluster.member(1, 3).version()));
     cluster.world.advance(Duration.ofSeconds(2));
     assertEquals(labels, cluster.swarm(3).node(member.id()).orElseThrow().labels());
   }
@@ -183,15 +188,15 @@ class EveryStepTest {
     assertEquals(new SwarmMembership.Inactive(), known(cluster.observe(3).swarm()));
     assertEquals(SwarmNode.State.DOWN, cluster.swarm(1).node(old.id()).orElseThrow().state());
     long version = cluster.swarm(1).node(old.id()).orElseThrow().version();
-    cluster.assertDone(new SwarmStep.DemoteNode(pi(1), old.id(), pi(3), version));
+    cluster.assertDone(new MemberStep.DemoteNode(pi(1), old.id(), pi(3), version));
     cluster.world.advance(Duration.ofSeconds(2));
     version = cluster.swarm(1).node(old.id()).orElseThrow().version();
-    cluster.assertDone(new SwarmStep.RemoveMember(pi(1), old.id(), pi(3), version));
+    cluster.assertDone(new MemberStep.RemoveMember(pi(1), old.id(), pi(3), version));
     cluster.assertDone(cluster.join(3, SwarmRole.MANAGER));
     assertEquals(3, cluster.swarm(3).nodes().size());
 
-    cluster.assertDone(new StorageStep.RestorePeer(pi(3), cluster.peer(3), oldPeer));
-    cluster.assertDone(new StorageStep.ProbePeer(pi(3), pi(1), cluster.peer(1)));
+    cluster.assertDone(new GlusterdStep.RestorePeer(pi(3), cluster.peer(3), oldPeer));
+    cluster.assertDone(new PoolStep.ProbePeer(pi(3), pi(1), cluster.peer(1)));
     cluster.eventually(
         Duration.ofSeconds(30),
         () ->
@@ -200,7 +205,7 @@ class EveryStepTest {
     cluster.assertDone(
         new StorageStep.CreateBrick(pi(3), WorldFixture.DOCKER, WorldFixture.location(3, 2)));
     cluster.assertDone(
-        new StorageStep.ReplaceBrick(
+        new BrickStep.ReplaceBrick(
             pi(1),
             WorldFixture.DOCKER,
             cluster.volume(1).id(),
@@ -210,7 +215,7 @@ class EveryStepTest {
             Optional.empty()));
     cluster.world.advance(Duration.ofSeconds(5));
     cluster.assertDone(
-        new StorageStep.HealVolume(pi(1), WorldFixture.DOCKER, cluster.volume(1).id()));
+        new VolumeStep.HealVolume(pi(1), WorldFixture.DOCKER, cluster.volume(1).id()));
     cluster.eventually(Duration.ofSeconds(60), () -> known(cluster.volume(2).pendingHeals()) == 0);
     assertTrue(cluster.world.volumesWithDataLoss().isEmpty());
   }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
@@ -24,10 +23,13 @@ import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Tests that the model reproduces Gluster's surprising behavior. */
 class GlusterQuirksTest {
@@ -66,8 +68,7 @@ class GlusterQuirksTest {
     cluster.createPool();
     cluster.assertDone(new StorageStep.CreateBrick(pi(1), DOCKER, location(1, 1)));
     cluster.assertDone(new StorageStep.CreateBrick(pi(2), DOCKER, location(2, 1)));
-    StorageStep create =
-        new StorageStep.CreateVolume(pi(1), DOCKER, locations(1), 0, options("on"));
+    StorageStep create = new VolumeStep.CreateVolume(pi(1), DOCKER, locations(1), 0, options("on"));
     assertInstanceOf(StepResult.Retry.class, cluster.execute(create));
     assertInstanceOf(
         BrickContent.Claimed.class, at(known(cluster.observe(1).bricks()), DOCKER).bricks().get(1));
@@ -77,7 +78,7 @@ class GlusterQuirksTest {
         DaemonResult.Rejected.class,
         cluster.machine(3).gluster().create(DOCKER, locations(1), 0, new TreeMap<>()));
     locations(2).forEach(p -> cluster.assertDone(new StorageStep.CreateBrick(p.node(), DOCKER, p)));
-    cluster.assertDone(new StorageStep.CreateVolume(pi(1), DOCKER, locations(2), 0, options("on")));
+    cluster.assertDone(new VolumeStep.CreateVolume(pi(1), DOCKER, locations(2), 0, options("on")));
   }
 
   @Test
@@ -174,8 +175,8 @@ class GlusterQuirksTest {
     WorldFixture cluster = WorldFixture.converged();
     isolate(cluster, 3);
     cluster.world.advance(seconds(30));
-    StorageStep.SetVolumeOptions set =
-        new StorageStep.SetVolumeOptions(pi(3), DOCKER, cluster.volume(1).id(), options("off"));
+    VolumeStep.SetVolumeOptions set =
+        new VolumeStep.SetVolumeOptions(pi(3), DOCKER, cluster.volume(1).id(), options("off"));
     assertInstanceOf(StepResult.Retry.class, cluster.execute(set));
     assertEquals("on", cluster.volume(3).options().get("some.option"));
   }
@@ -195,7 +196,7 @@ class GlusterQuirksTest {
     assertTrue(known(cluster.observe(3).pool()).peers().isEmpty());
     assertInstanceOf(
         StepResult.Stale.class,
-        cluster.execute(new StorageStep.ProbePeer(pi(1), pi(3), cluster.peer(3))));
+        cluster.execute(new PoolStep.ProbePeer(pi(1), pi(3), cluster.peer(3))));
     assertInstanceOf(DaemonResult.Rejected.class, cluster.machine(3).gluster().probe(pi(1)));
   }
 
@@ -203,7 +204,7 @@ class GlusterQuirksTest {
   void outsiderCannotProbeIntoPool() {
     WorldFixture cluster = WorldFixture.fresh();
     cluster.writeHosts();
-    cluster.assertDone(new StorageStep.ProbePeer(pi(1), pi(2), cluster.peer(2)));
+    cluster.assertDone(new PoolStep.ProbePeer(pi(1), pi(2), cluster.peer(2)));
     assertInstanceOf(DaemonResult.Rejected.class, cluster.machine(3).gluster().probe(pi(1)));
   }
 

@@ -19,13 +19,17 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Cuts the power before and after every effect of every step. After the reboot, planning the step
@@ -37,15 +41,15 @@ class InterruptedStepTest {
       List.of(
           cluster -> new HostStep.WriteHosts(pi(1), hosts(cluster)),
           cluster -> new HostStep.WriteHosts(pi(2), hosts(cluster)),
-          cluster -> new SwarmStep.InitSwarm(pi(1), address(1), SwarmStep.InitSwarm.DEFAULT_POOL),
+          cluster -> new DaemonStep.InitSwarm(pi(1), address(1), DaemonStep.InitSwarm.DEFAULT_POOL),
           cluster -> cluster.join(2, SwarmRole.MANAGER),
           cluster -> cluster.join(3, SwarmRole.MANAGER),
           cluster ->
-              new SwarmStep.LabelNode(
+              new MemberStep.LabelNode(
                   pi(1), cluster.member(1, 2).id(), pi(2), cluster.member(1, 2).labels(), labels()),
           cluster -> new HostStep.WriteHosts(pi(3), hosts(cluster)),
-          cluster -> new StorageStep.ProbePeer(pi(1), pi(2), cluster.peer(2)),
-          cluster -> new StorageStep.ProbePeer(pi(1), pi(3), cluster.peer(3)),
+          cluster -> new PoolStep.ProbePeer(pi(1), pi(2), cluster.peer(2)),
+          cluster -> new PoolStep.ProbePeer(pi(1), pi(3), cluster.peer(3)),
           cluster -> new StorageStep.CreateBrick(pi(1), DOCKER, location(1, 1)),
           cluster -> new StorageStep.CreateBrick(pi(2), DOCKER, location(2, 1)),
           cluster -> new StorageStep.CreateBrick(pi(3), DOCKER, location(3, 1)));
@@ -119,7 +123,7 @@ class InterruptedStepTest {
         return;
       }
       if (hasPendingJoin(last)) {
-        cluster.execute(new SwarmStep.AbandonJoin(stepFactory.apply(cluster).node()));
+        cluster.execute(new DaemonStep.AbandonJoin(stepFactory.apply(cluster).node()));
       }
     }
     fail("never done: " + last);
@@ -189,7 +193,7 @@ class InterruptedStepTest {
   }
 
   private static NodeStep creation(int number) {
-    return new StorageStep.CreateVolume(
+    return new VolumeStep.CreateVolume(
         pi(1),
         DOCKER,
         List.of(location(1, number), location(2, number), location(3, number)),
@@ -205,18 +209,18 @@ class InterruptedStepTest {
       cluster.assertDone(creation(2));
     }
     cluster.world.advance(Duration.ofSeconds(5));
-    cluster.assertDone(new StorageStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
+    cluster.assertDone(new VolumeStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
     cluster.world.advance(Duration.ofSeconds(5));
     List<NodeName> servers = List.of(pi(1), pi(2));
     cluster.assertDone(
-        new StorageStep.MountVolume(
+        new MountStep.MountVolume(
             pi(3),
             DOCKER,
             WorldFixture.MOUNT_POINT,
             new MountStatus.Source.Volume(DOCKER),
             servers));
     cluster.assertDone(
-        new StorageStep.CreateDirectories(
+        new MountStep.CreateDirectories(
             pi(3), DOCKER, WorldFixture.MOUNT_POINT, VolumeSpec.Layout.STANDARD));
     assertEquals(3, cluster.volume(3).bricks().size());
   }

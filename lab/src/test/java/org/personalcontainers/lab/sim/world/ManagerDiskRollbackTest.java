@@ -12,6 +12,7 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Tests that a swarm manager that lost acknowledged entries behaves like a real daemon. */
@@ -44,7 +45,7 @@ class ManagerDiskRollbackTest {
     assertInstanceOf(Fact.Unknown.class, cluster.observe(3).cluster());
     SwarmNode observed = cluster.swarm(1).node(id).orElseThrow();
     assertEquals(SwarmNode.State.DOWN, observed.state());
-    cluster.assertDone(new SwarmStep.DemoteNode(pi(1), id, pi(3), observed.version()));
+    cluster.assertDone(new MemberStep.DemoteNode(pi(1), id, pi(3), observed.version()));
     cluster.world.advance(seconds(20));
     SwarmMembership worker = known(cluster.observe(3).swarm());
     assertEquals(SwarmRole.WORKER, assertInstanceOf(SwarmMembership.Member.class, worker).role());

@@ -22,14 +22,17 @@ import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.BrickStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Tests how manual changes and disk failures appear in the node status. */
 class ManualActionsTest {
@@ -64,7 +67,7 @@ class ManualActionsTest {
     assertEquals(
         MountStatus.Health.DISCONNECTED,
         at(known(cluster.observe(3).mounts()), MOUNT_POINT).health());
-    cluster.assertDone(new StorageStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
+    cluster.assertDone(new VolumeStep.StartVolume(pi(1), DOCKER, cluster.volume(1).id()));
     cluster.world.advance(seconds(5));
     assertEquals(
         MountStatus.Health.RESPONSIVE,
@@ -87,7 +90,7 @@ class ManualActionsTest {
     assertEquals(
         MountStatus.Health.DEAD, at(known(cluster.observe(2).mounts()), MOUNT_POINT).health());
     cluster.assertDone(
-        new StorageStep.MountVolume(
+        new MountStep.MountVolume(
             pi(2), DOCKER, MOUNT_POINT, new MountStatus.Source.Volume(DOCKER), List.of(pi(1))));
     assertEquals(
         MountStatus.Health.RESPONSIVE,
@@ -98,7 +101,7 @@ class ManualActionsTest {
   void slowMountIsNotReplacedAndRecovers() {
     cluster.machine(2).slowDownMount(MOUNT_POINT, seconds(40));
     StorageStep mount =
-        new StorageStep.MountVolume(
+        new MountStep.MountVolume(
             pi(2), DOCKER, MOUNT_POINT, new MountStatus.Source.Volume(DOCKER), List.of(pi(1)));
     assertInstanceOf(StepResult.Retry.class, cluster.execute(mount));
     assertEquals(
@@ -168,7 +171,7 @@ class ManualActionsTest {
     assertTrue(known(cluster.observe(3).bricks()).isEmpty());
     cluster.assertDone(new StorageStep.CreateBrick(pi(3), DOCKER, location(3, 2)));
     cluster.assertDone(
-        new StorageStep.ReplaceBrick(
+        new BrickStep.ReplaceBrick(
             pi(1),
             DOCKER,
             cluster.volume(1).id(),

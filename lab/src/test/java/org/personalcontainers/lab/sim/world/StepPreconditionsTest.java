@@ -23,7 +23,6 @@ import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.StepPayload;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.OperationId;
@@ -37,22 +36,30 @@ import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BrickFence;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.GroupId;
-import org.personalcontainers.core.status.MountStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.BrickStep.ReplaceBrick.Loss;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 
 /** Tests how the agent handles steps that do not match the node's state. */
 class StepPreconditionsTest {
@@ -98,22 +105,22 @@ class StepPreconditionsTest {
 
   private static List<NodeStep> membershipSteps() {
     return List.of(
-        new SwarmStep.InitSwarm(pi(1), address(1), SwarmStep.InitSwarm.DEFAULT_POOL),
-        new SwarmStep.JoinSwarm(pi(1), address(1), SWARM, SwarmRole.MANAGER, pi(2), address(2)),
-        new SwarmStep.AbandonJoin(pi(1)),
-        new SwarmStep.ForceNewSwarm(pi(1), address(1), SWARM),
-        new SwarmStep.LeaveSwarm(pi(1), MEMBER),
-        new SwarmStep.RestartDocker(pi(1)));
+        new DaemonStep.InitSwarm(pi(1), address(1), DaemonStep.InitSwarm.DEFAULT_POOL),
+        new DaemonStep.JoinSwarm(pi(1), address(1), SWARM, SwarmRole.MANAGER, pi(2), address(2)),
+        new DaemonStep.AbandonJoin(pi(1)),
+        new DaemonStep.ForceNewSwarm(pi(1), address(1), SWARM),
+        new DaemonStep.LeaveSwarm(pi(1), MEMBER),
+        new DaemonStep.RestartDocker(pi(1)));
   }
 
   private static List<NodeStep> clusterSteps() {
     return List.of(
         new SwarmStep.SetHeartbeat(pi(1), SWARM, Duration.ofSeconds(3), 1),
-        new SwarmStep.LabelNode(pi(1), MEMBER, pi(2), new TreeMap<>(), new TreeMap<>()),
-        new SwarmStep.SetAvailability(pi(1), MEMBER, pi(2), Availability.DRAIN, 1),
-        new SwarmStep.PromoteNode(pi(1), MEMBER, pi(2), 1),
-        new SwarmStep.DemoteNode(pi(1), MEMBER, pi(2), 1),
-        new SwarmStep.RemoveMember(pi(1), MEMBER, pi(2), 1),
+        new MemberStep.LabelNode(pi(1), MEMBER, pi(2), new TreeMap<>(), new TreeMap<>()),
+        new MemberStep.SetAvailability(pi(1), MEMBER, pi(2), Availability.DRAIN, 1),
+        new MemberStep.PromoteNode(pi(1), MEMBER, pi(2), 1),
+        new MemberStep.DemoteNode(pi(1), MEMBER, pi(2), 1),
+        new MemberStep.RemoveMember(pi(1), MEMBER, pi(2), 1),
         new SwarmStep.CreateOverlay(
             pi(1), SWARM, new SwarmNetwork.Overlay(NETWORK, Optional.of(SUBNET), true, false)),
         new SwarmStep.CreateMacvlan(
@@ -137,49 +144,49 @@ class StepPreconditionsTest {
 
   private static List<NodeStep> poolSteps() {
     return List.of(
-        new StorageStep.ResetPeer(pi(1), new PeerId("unknown"), new TreeSet<>()),
-        new StorageStep.CompleteHandshake(pi(1), pi(2), new PeerId("unknown")),
-        new StorageStep.ProbePeer(pi(1), pi(2), PEER),
-        new StorageStep.ResetLostNode(pi(1), Optional.of(PEER)),
-        new StorageStep.CreateVolume(
+        new GlusterdStep.ResetPeer(pi(1), new PeerId("unknown"), new TreeSet<>()),
+        new GlusterdStep.CompleteHandshake(pi(1), pi(2), new PeerId("unknown")),
+        new PoolStep.ProbePeer(pi(1), pi(2), PEER),
+        new GlusterdStep.ResetLostNode(pi(1), Optional.of(PEER)),
+        new VolumeStep.CreateVolume(
             pi(1), DOCKER, List.of(location(1, 7)), 0, WorldFixture.options("on")),
-        new StorageStep.DeleteIncompleteVolume(pi(1), DOCKER, VOLUME, location(1, 1)),
-        new StorageStep.SetVolumeOptions(pi(1), DOCKER, VOLUME, WorldFixture.options("off")),
-        new StorageStep.StartVolume(pi(1), DOCKER, VOLUME),
-        new StorageStep.DeleteVolume(pi(1), DOCKER, VOLUME),
-        new StorageStep.StartBrick(pi(1), DOCKER, VOLUME),
-        new StorageStep.ReplaceBrick(
+        new VolumeStep.DeleteIncompleteVolume(pi(1), DOCKER, VOLUME, location(1, 1)),
+        new VolumeStep.SetVolumeOptions(pi(1), DOCKER, VOLUME, WorldFixture.options("off")),
+        new VolumeStep.StartVolume(pi(1), DOCKER, VOLUME),
+        new VolumeStep.DeleteVolume(pi(1), DOCKER, VOLUME),
+        new GlusterdStep.StartBrick(pi(1), DOCKER, VOLUME),
+        new BrickStep.ReplaceBrick(
             pi(1), DOCKER, VOLUME, location(1, 1), location(1, 2), Loss.REPLICA, Optional.empty()),
-        new StorageStep.AddBricks(pi(1), DOCKER, VOLUME, List.of(location(1, 2)), 4, 0),
-        new StorageStep.RemoveBricks(
+        new BrickStep.AddBricks(pi(1), DOCKER, VOLUME, List.of(location(1, 2)), 4, 0),
+        new BrickStep.RemoveBricks(
             pi(1),
             DOCKER,
             VOLUME,
             List.of(location(1, 1)),
             2,
-            StorageStep.RemoveBricks.Loss.NONE,
+            BrickStep.RemoveBricks.Loss.NONE,
             Optional.empty()),
-        new StorageStep.DetachPeer(pi(1), pi(2), PEER),
-        new StorageStep.ConvertDirectory(pi(1), DOCKER, location(1, 1), new TreeMap<>()),
-        new StorageStep.HealVolume(pi(1), DOCKER, VOLUME));
+        new PoolStep.DetachPeer(pi(1), pi(2), PEER),
+        new VolumeStep.ConvertDirectory(pi(1), DOCKER, location(1, 1), new TreeMap<>()),
+        new VolumeStep.HealVolume(pi(1), DOCKER, VOLUME));
   }
 
   private static List<NodeStep> diskSteps() {
     return List.of(
-        new StorageStep.RestorePeer(pi(1), new PeerId("unknown-peer"), PEER),
-        new StorageStep.UnmountDirectory(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT),
-        new StorageStep.SwitchMount(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT, List.of()),
-        new StorageStep.AdoptMount(pi(1), DOCKER, MOUNT_POINT, List.of()),
-        new StorageStep.CompleteAdoption(pi(1), DOCKER, MOUNT_POINT),
+        new GlusterdStep.RestorePeer(pi(1), new PeerId("unknown-peer"), PEER),
+        new MountStep.UnmountDirectory(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT),
+        new MountStep.SwitchMount(pi(1), DOCKER, MOUNT_POINT, WorldFixture.ROOT, List.of()),
+        new MountStep.AdoptMount(pi(1), DOCKER, MOUNT_POINT, List.of()),
+        new MountStep.CompleteAdoption(pi(1), DOCKER, MOUNT_POINT),
         new StorageStep.CreateBrick(
             pi(1), DOCKER, new BrickLocation(pi(1), WorldFixture.ROOT, 1, new BrickId("x"))),
-        new StorageStep.MountVolume(
+        new MountStep.MountVolume(
             pi(1),
             DOCKER,
             MOUNT_POINT,
             new MountStatus.Source.Directory(WorldFixture.ROOT),
             List.of()),
-        new StorageStep.CreateDirectories(pi(1), DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD));
+        new MountStep.CreateDirectories(pi(1), DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD));
   }
 
   private static List<NodeStep> blockSteps() {
@@ -227,14 +234,14 @@ class StepPreconditionsTest {
           step instanceof HostStep
               || step instanceof BlockStep.DetachVolume
               || step instanceof BlockStep.WriteBrickFence
-              || step instanceof SwarmStep.RestartDocker
-              || step instanceof SwarmStep.RemoveMember
+              || step instanceof DaemonStep.RestartDocker
+              || step instanceof MemberStep.RemoveMember
               || step instanceof SwarmStep.CreateMacvlanRange
-              || step instanceof StorageStep.DetachPeer
-              || step instanceof StorageStep.MountVolume
-              || step instanceof StorageStep.UnmountDirectory
-              || step instanceof StorageStep.SwitchMount
-              || step instanceof StorageStep.CreateDirectories;
+              || step instanceof PoolStep.DetachPeer
+              || step instanceof MountStep.MountVolume
+              || step instanceof MountStep.UnmountDirectory
+              || step instanceof MountStep.SwitchMount
+              || step instanceof MountStep.CreateDirectories;
       if (!expectsNothing) {
         assertInstanceOf(StepResult.Stale.class, cluster.execute(step), step.toString());
       }
@@ -264,7 +271,7 @@ class StepPreconditionsTest {
     assertInstanceOf(StepResult.Blocked.class, cluster.execute(range("172.20.20.212")));
     StepResult mount =
         cluster.execute(
-            new StorageStep.MountVolume(
+            new MountStep.MountVolume(
                 pi(1),
                 DOCKER,
                 MOUNT_POINT,
@@ -277,11 +284,11 @@ class StepPreconditionsTest {
   void createsNoTreeWithoutWorkingMount() {
     cluster.machine(1).manually().unmount(MOUNT_POINT);
     StorageStep create =
-        new StorageStep.CreateDirectories(pi(1), DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD);
+        new MountStep.CreateDirectories(pi(1), DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD);
     assertInstanceOf(StepResult.Retry.class, cluster.execute(create));
     cluster.machine(2).crashMount(MOUNT_POINT);
     StorageStep hanging =
-        new StorageStep.CreateDirectories(pi(2), DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD);
+        new MountStep.CreateDirectories(pi(2), DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD);
     assertInstanceOf(StepResult.Retry.class, cluster.execute(hanging));
   }
 
@@ -292,7 +299,7 @@ class StepPreconditionsTest {
     assertInstanceOf(
         StepResult.Stale.class,
         cluster.execute(
-            new StorageStep.ReplaceBrick(
+            new BrickStep.ReplaceBrick(
                 pi(1),
                 DOCKER,
                 cluster.volume(1).id(),
@@ -311,7 +318,7 @@ class StepPreconditionsTest {
     assertInstanceOf(
         StepResult.Stale.class,
         cluster.execute(
-            new StorageStep.ReplaceBrick(
+            new BrickStep.ReplaceBrick(
                 pi(1),
                 DOCKER,
                 volume,

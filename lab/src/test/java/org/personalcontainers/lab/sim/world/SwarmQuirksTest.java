@@ -21,6 +21,8 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 
@@ -103,7 +105,7 @@ class SwarmQuirksTest {
     assertNotEquals(version, down.version());
     assertInstanceOf(
         StepResult.Stale.class,
-        cluster.execute(new SwarmStep.DemoteNode(pi(1), down.id(), pi(3), version)));
+        cluster.execute(new MemberStep.DemoteNode(pi(1), down.id(), pi(3), version)));
   }
 
   @Test
@@ -114,17 +116,17 @@ class SwarmQuirksTest {
     cluster.world.advance(seconds(20));
     assertInstanceOf(DaemonResult.Rejected.class, cluster.machine(1).docker().remove(id));
     long version = cluster.swarm(1).node(id).orElseThrow().version();
-    cluster.assertDone(new SwarmStep.DemoteNode(pi(1), id, pi(3), version));
+    cluster.assertDone(new MemberStep.DemoteNode(pi(1), id, pi(3), version));
     cluster.world.advance(seconds(2));
     version = cluster.swarm(1).node(id).orElseThrow().version();
-    cluster.assertDone(new SwarmStep.RemoveMember(pi(1), id, pi(3), version));
+    cluster.assertDone(new MemberStep.RemoveMember(pi(1), id, pi(3), version));
 
     cluster.machine(3).boot();
     cluster.world.advance(seconds(40));
     assertEquals(
         new SwarmMembership.Member(id, SwarmRole.MANAGER, Optional.empty()),
         known(cluster.observe(3).swarm()));
-    cluster.assertDone(new SwarmStep.LeaveSwarm(pi(3), id));
+    cluster.assertDone(new DaemonStep.LeaveSwarm(pi(3), id));
     cluster.assertDone(cluster.join(3, SwarmRole.MANAGER));
     assertNotEquals(id, cluster.member(1, 3).id());
   }
@@ -136,15 +138,16 @@ class SwarmQuirksTest {
     cluster.machine(3).powerOff();
     cluster.world.advance(seconds(20));
     long version = cluster.swarm(1).node(id).orElseThrow().version();
-    cluster.assertDone(new SwarmStep.DemoteNode(pi(1), id, pi(3), version));
+    cluster.assertDone(new MemberStep.DemoteNode(pi(1), id, pi(3), version));
     cluster.machine(3).boot();
     cluster.world.advance(seconds(30));
     assertEquals(
         SwarmRole.WORKER, ((SwarmMembership.Member) known(cluster.observe(3).swarm())).role());
-    cluster.assertDone(new SwarmStep.PromoteNode(pi(1), id, pi(3), cluster.member(1, 3).version()));
+    cluster.assertDone(
+        new MemberStep.PromoteNode(pi(1), id, pi(3), cluster.member(1, 3).version()));
     cluster.world.advance(seconds(5));
     assertInstanceOf(SwarmMembership.Pending.class, known(cluster.observe(3).swarm()));
-    cluster.assertDone(new SwarmStep.AbandonJoin(pi(3)));
+    cluster.assertDone(new DaemonStep.AbandonJoin(pi(3)));
     assertEquals(new SwarmMembership.Inactive(), known(cluster.observe(3).swarm()));
   }
 
@@ -163,7 +166,7 @@ class SwarmQuirksTest {
   @Test
   void joinWithoutLeaderCompletesInBackground() {
     cluster.createSwarm(1);
-    cluster.assertDone(new SwarmStep.LeaveSwarm(pi(3), cluster.member(1, 3).id()));
+    cluster.assertDone(new DaemonStep.LeaveSwarm(pi(3), cluster.member(1, 3).id()));
     SwarmId swarm = cluster.swarm(1).id();
     var token = known(cluster.machine(1).docker().joinToken(swarm, SwarmRole.WORKER));
     cluster.world.partition(pi(1), pi(3));
@@ -181,11 +184,11 @@ class SwarmQuirksTest {
   @Test
   void tokenIsValidOnlyForItsSwarm() {
     cluster.assertDone(
-        new SwarmStep.InitSwarm(pi(1), address(1), SwarmStep.InitSwarm.DEFAULT_POOL));
+        new DaemonStep.InitSwarm(pi(1), address(1), DaemonStep.InitSwarm.DEFAULT_POOL));
     cluster.assertDone(
-        new SwarmStep.InitSwarm(pi(2), address(2), SwarmStep.InitSwarm.DEFAULT_POOL));
-    SwarmStep.JoinSwarm toTheOther =
-        new SwarmStep.JoinSwarm(
+        new DaemonStep.InitSwarm(pi(2), address(2), DaemonStep.InitSwarm.DEFAULT_POOL));
+    DaemonStep.JoinSwarm toTheOther =
+        new DaemonStep.JoinSwarm(
             pi(3), address(3), cluster.swarm(2).id(), SwarmRole.WORKER, pi(1), address(1));
     assertInstanceOf(StepResult.Retry.class, cluster.execute(toTheOther));
     var token =
@@ -206,7 +209,7 @@ class SwarmQuirksTest {
     cluster.world.advance(seconds(60));
     assertInstanceOf(SwarmMembership.ClockSkew.class, known(cluster.observe(2).swarm()));
     assertInstanceOf(Fact.Unknown.class, cluster.observe(2).cluster());
-    cluster.assertDone(new SwarmStep.RestartDocker(pi(2)));
+    cluster.assertDone(new DaemonStep.RestartDocker(pi(2)));
     cluster.world.advance(seconds(5));
     assertEquals(SwarmNode.State.READY, cluster.member(1, 2).state());
   }
@@ -217,7 +220,7 @@ class SwarmQuirksTest {
     cluster.createSwarm(2);
     DiskSnapshot old = cluster.machine(2).snapshot();
     SwarmNode third = cluster.member(1, 3);
-    cluster.assertDone(new SwarmStep.PromoteNode(pi(1), third.id(), pi(3), third.version()));
+    cluster.assertDone(new MemberStep.PromoteNode(pi(1), third.id(), pi(3), third.version()));
     cluster.world.advance(seconds(3));
     cluster.machine(2).powerOff();
     cluster.machine(1).powerOff();
@@ -251,7 +254,7 @@ class SwarmQuirksTest {
 
   private void promote(int number) {
     SwarmNode node = cluster.member(1, number);
-    cluster.assertDone(new SwarmStep.PromoteNode(pi(1), node.id(), pi(number), node.version()));
+    cluster.assertDone(new MemberStep.PromoteNode(pi(1), node.id(), pi(number), node.version()));
     cluster.world.advance(seconds(3));
   }
 
@@ -290,7 +293,7 @@ class SwarmQuirksTest {
     cluster.machine(1).stall(SimDaemon.DOCKER, cluster.world.now().plus(seconds(20)));
     assertInstanceOf(
         DaemonResult.Indeterminate.class,
-        cluster.machine(1).docker().init(address(1), SwarmStep.InitSwarm.DEFAULT_POOL));
+        cluster.machine(1).docker().init(address(1), DaemonStep.InitSwarm.DEFAULT_POOL));
     assertInstanceOf(Fact.Unknown.class, cluster.observe(1).swarm());
     cluster.world.advance(seconds(21));
     assertInstanceOf(SwarmMembership.Member.class, known(cluster.observe(1).swarm()));

@@ -14,28 +14,31 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.core.json.StepPayload;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Simulated machines pi1, pi2, ... with the agent's real observer and step executor. */
 final class WorldFixture {
@@ -154,20 +157,20 @@ final class WorldFixture {
   }
 
   void createSwarm(int managers) {
-    assertDone(new SwarmStep.InitSwarm(pi(1), address(1), SwarmStep.InitSwarm.DEFAULT_POOL));
+    assertDone(new DaemonStep.InitSwarm(pi(1), address(1), DaemonStep.InitSwarm.DEFAULT_POOL));
     for (int number = 2; number <= size(); number++) {
       assertDone(join(number, number <= managers ? SwarmRole.MANAGER : SwarmRole.WORKER));
     }
   }
 
-  SwarmStep.JoinSwarm join(int number, SwarmRole role) {
+  DaemonStep.JoinSwarm join(int number, SwarmRole role) {
     SwarmId swarm = swarm(1).id();
-    return new SwarmStep.JoinSwarm(pi(number), address(number), swarm, role, pi(1), address(1));
+    return new DaemonStep.JoinSwarm(pi(number), address(number), swarm, role, pi(1), address(1));
   }
 
   void createPool() {
     for (int number = 2; number <= size(); number++) {
-      assertDone(new StorageStep.ProbePeer(pi(1), pi(number), peer(number)));
+      assertDone(new PoolStep.ProbePeer(pi(1), pi(number), peer(number)));
     }
     world.advance(Duration.ofSeconds(3));
   }
@@ -176,16 +179,16 @@ final class WorldFixture {
     List<BrickLocation> locations =
         IntStream.rangeClosed(1, size()).mapToObj(n -> location(n, 1)).toList();
     locations.forEach(p -> assertDone(new StorageStep.CreateBrick(p.node(), DOCKER, p)));
-    assertDone(new StorageStep.CreateVolume(pi(1), DOCKER, locations, 0, options("on")));
-    assertDone(new StorageStep.StartVolume(pi(1), DOCKER, volume(1).id()));
+    assertDone(new VolumeStep.CreateVolume(pi(1), DOCKER, locations, 0, options("on")));
+    assertDone(new VolumeStep.StartVolume(pi(1), DOCKER, volume(1).id()));
     List<NodeName> servers = List.copyOf(world.machines().keySet());
     servers.forEach(name ->
         assertDone(
-            new StorageStep.MountVolume(
+            new MountStep.MountVolume(
                 name, DOCKER, MOUNT_POINT, new MountStatus.Source.Volume(DOCKER), servers)));
     servers.forEach(name ->
         assertDone(
-            new StorageStep.CreateDirectories(
+            new MountStep.CreateDirectories(
                 name, DOCKER, MOUNT_POINT, VolumeSpec.Layout.STANDARD)));
   }
 

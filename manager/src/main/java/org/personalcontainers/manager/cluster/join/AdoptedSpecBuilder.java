@@ -27,9 +27,9 @@ import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Derives the cluster.yml that describes a hand-built cluster as it is. */
 record AdoptedSpecBuilder(HandBuiltCluster cluster) {

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.doctor.HostFacts;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.plan.AdoptedBrickCheck;
 import org.personalcontainers.core.spec.ClusterSpec;
@@ -19,14 +18,15 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Brick;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Refuses an adoption that would interrupt a service or move data, and layouts that the cluster

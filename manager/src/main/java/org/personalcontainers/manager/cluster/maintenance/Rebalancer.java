@@ -15,7 +15,9 @@ import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -103,7 +105,7 @@ record Rebalancer(
     List<SwarmNodeId> load = new ArrayList<>();
     services.stream().filter(it -> it.nodes().size() == 1).forEach(it -> load.addAll(it.nodes()));
     List<OperationTask> tasks = requested ? moveVolumes(load) : new ArrayList<>();
-    List<OperationTask.Rebalance.Service> moves = new ArrayList<>();
+    List<WorkloadTask.Rebalance.Service> moves = new ArrayList<>();
     for (TaskDistribution.Service service : services) {
       List<SwarmNodeId> counted =
           service.nodes().size() == 1 ? load : new ArrayList<>(service.nodes());
@@ -112,12 +114,11 @@ record Rebalancer(
               .anyMatch(node -> move(counted, node, candidates(service)).isPresent())
           && service.image().filter(isAvailable).isPresent()) {
         moves.add(
-            new OperationTask.Rebalance.Service(
-                service.stack(), service.name(), service.version()));
+            new WorkloadTask.Rebalance.Service(service.stack(), service.name(), service.version()));
       }
     }
     if (!moves.isEmpty()) {
-      tasks.add(new OperationTask.Rebalance(moves));
+      tasks.add(new WorkloadTask.Rebalance(moves));
     }
     return tasks;
   }
@@ -140,7 +141,7 @@ record Rebalancer(
             .ifPresent(to -> {
               moves.put(
                   claim.stack(),
-                  new OperationTask.MoveBlockVolume(
+                  new BlockVolumeTask.MoveBlockVolume(
                       claim.stack(), claim.group().limitBytes().firstKey(), to));
               taskLoad.remove(input.member(from).orElseThrow().id());
               taskLoad.add(input.member(to).orElseThrow().id());

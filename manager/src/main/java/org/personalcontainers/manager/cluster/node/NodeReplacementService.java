@@ -16,10 +16,10 @@ import org.personalcontainers.core.api.control.ApplySpecResult;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
@@ -31,6 +31,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.BrickLayout;
 import org.personalcontainers.manager.cluster.join.AdmissionRevocation;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
@@ -86,11 +87,11 @@ public record NodeReplacementService(ApiContext context) {
   /** Repeats an attempt that stopped after the bricks were moved, so that it updates the mounts. */
   private static OperationTask task(
       Ledger ledger, NodeName old, NodeName successor, List<BrickLocation> bricks) {
-    OperationTask task = new OperationTask.ReplaceNode(old, successor, bricks);
+    OperationTask task = new MaintenanceTask.ReplaceNode(old, successor, bricks);
     return ledger.operations().unfinishedLike(task).map(Operation::task).orElse(task)
-                instanceof OperationTask.ReplaceNode earlier
+                instanceof MaintenanceTask.ReplaceNode earlier
             && bricks.isEmpty()
-        ? new OperationTask.ReplaceNode(old, successor, earlier.bricks())
+        ? new MaintenanceTask.ReplaceNode(old, successor, earlier.bricks())
         : task;
   }
 

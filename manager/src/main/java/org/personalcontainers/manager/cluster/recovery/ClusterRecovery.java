@@ -23,8 +23,8 @@ import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.SurvivingBricks;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -390,7 +390,7 @@ public record ClusterRecovery(ApiContext context, NodeName self, AgentConnector 
       }
       List<NodeName> survivors =
           Stream.concat(Stream.of(self), next.spec().nodes().keySet().stream()).distinct().toList();
-      var task = new OperationTask.RecoverCluster(survivors, lost);
+      var task = new ClusterTask.RecoverCluster(survivors, lost);
       return operations.withStarted(task, attribution.by(), revision).stamped(attribution.at());
     }
 

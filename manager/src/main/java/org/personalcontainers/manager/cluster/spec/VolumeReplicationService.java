@@ -17,12 +17,12 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.storage.ReplicationPlan;
 import org.personalcontainers.core.api.storage.ReplicationPlan.Directory;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
@@ -30,6 +30,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.DirectorySpace;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.BrickLayout;
 import org.personalcontainers.manager.control.operation.OperationService;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
@@ -82,7 +83,7 @@ public record VolumeReplicationService(ApiContext context) {
     checkTargets(spec, layout, source.get());
     SortedMap<NodeName, HostPath> paths = new TreeMap<>();
     directories.forEach(directory -> paths.put(directory.node(), directory.path()));
-    OperationTask task = new OperationTask.ReplicateVolume(name, node, paths);
+    OperationTask task = new VolumeTask.ReplicateVolume(name, node, paths);
     SpecUpdater.SpecUpdate update =
         new SpecUpdater.SpecUpdate(
             state.ledger().revision(),

@@ -14,10 +14,10 @@ import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.control.reconciler.ObserveResult;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.AgentErrorException;
@@ -157,7 +157,7 @@ final class AgentClient {
   }
 
   static TokenResult fetchJoinToken(
-      BoundedHttpClient via, SwarmStep.JoinSwarm join, Duration timeout) {
+      BoundedHttpClient via, DaemonStep.JoinSwarm join, Duration timeout) {
     var call =
         AgentEndpoints.GET_JOIN_TOKEN
             .with(AgentEndpoints.SWARM, join.swarm())

@@ -12,6 +12,7 @@ import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.SwarmJoinTokenMessage;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.step.BlockStep;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
@@ -217,7 +218,7 @@ final class AgentSession implements AutoCloseable {
       NodeStep step,
       Optional<BoundedHttpClient> tokenClient,
       long deadline) {
-    if (step instanceof SwarmStep.JoinSwarm join) {
+    if (step instanceof DaemonStep.JoinSwarm join) {
       return join(client, fence, join, tokenClient, deadline);
     }
     return payloads
@@ -242,7 +243,7 @@ final class AgentSession implements AutoCloseable {
   private StepResult join(
       BoundedHttpClient client,
       Fence fence,
-      SwarmStep.JoinSwarm join,
+      DaemonStep.JoinSwarm join,
       Optional<BoundedHttpClient> tokenClient,
       long deadline) {
     if (tokenClient.isEmpty()) {

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.control.reconciler.AgentGateway;
 import org.personalcontainers.manager.control.reconciler.ObserveResult;
 import org.personalcontainers.manager.control.reconciler.ReconcilerClock;
@@ -108,7 +108,7 @@ public final class HttpAgentGateway implements AgentGateway, AutoCloseable {
   }
 
   private Optional<AgentSession> joinTokenSource(NodeStep step) {
-    return step instanceof SwarmStep.JoinSwarm join ? session(join.via()) : Optional.empty();
+    return step instanceof DaemonStep.JoinSwarm join ? session(join.via()) : Optional.empty();
   }
 
   /**

@@ -12,11 +12,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.api.control.PlanResponse;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.manager.control.operation.OperationHandler.Wait;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
@@ -167,8 +169,8 @@ public final class OperationDriver {
 
     @Override
     public Wait advance(RunningOperation running, OperationTask task) {
-      return task instanceof OperationTask.MoveBlockVolume
-              || task instanceof OperationTask.Rebalance
+      return task instanceof BlockVolumeTask.MoveBlockVolume
+              || task instanceof WorkloadTask.Rebalance
           ? Wait.WORK
           : Wait.LENGTHY_WORK;
     }
@@ -177,7 +179,7 @@ public final class OperationDriver {
     @Override
     public void fail(RunningOperation running, OperationTask task, String cause)
         throws InterruptedException {
-      if (task.cancelable(running.context().state().ledger())) {
+      if (running.context().state().ledger().canCancel(task)) {
         running.finish(Operation.State.FAILED, cause);
       }
     }

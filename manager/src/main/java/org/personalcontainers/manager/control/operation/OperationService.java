@@ -9,12 +9,16 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
@@ -58,8 +62,8 @@ public record OperationService(ApiContext context) {
   private ClusterState withoutHolds(ClusterState state, OperationTask task) {
     ClusterState result = state;
     for (Operation operation : state.ledger().operations().running()) {
-      if (task instanceof OperationTask.DeleteData deletion
-          && operation.task() instanceof OperationTask.PrepareVolume hold
+      if (task instanceof DataTask.DeleteData deletion
+          && operation.task() instanceof BlockVolumeTask.PrepareVolume hold
           && deletion.locations().contains(new DataLocation.Block(hold.name()))) {
         result =
             result.withFinished(
@@ -95,7 +99,7 @@ public record OperationService(ApiContext context) {
                 "operation " + id + " has already finished",
                 "to see its result, run: pcctl operation show " + id);
           }
-          if (!operation.task().cancelable(ledger)) {
+          if (!ledger.canCancel(operation.task())) {
             throw ApiException.conflict(
                 "operation %s (%s) cannot be canceled, because it cannot stop safely at this point"
                     .formatted(id, operation.task().description()),
@@ -128,7 +132,7 @@ public record OperationService(ApiContext context) {
                         latest.isRunning() ? "is running" : "has succeeded"),
                 "to list operations, run: pcctl operation ls");
           }
-          if (latest.task() instanceof OperationTask.MaintainNodes task) {
+          if (latest.task() instanceof MaintenanceTask.MaintainNodes task) {
             if (!latest.id().equals(id)) {
               throw ApiException.conflict(
                   "a later operation has replaced operation " + id,
@@ -138,14 +142,14 @@ public record OperationService(ApiContext context) {
             return operations
                 .with(latest.withRetry())
                 .withStarted(
-                    task.at(OperationTask.MaintainNodes.Position.startOf(task.position().index())),
+                    task.at(
+                        MaintenanceTask.MaintainNodes.Position.startOf(task.position().index())),
                     request.actor(),
                     state.ledger().revision());
           }
           boolean resumable =
-              latest.task() instanceof OperationTask.ReplicateVolume task
-                  && OperationTask.ReplicateVolume.unfinished(state.ledger(), task.name())
-                      .isPresent();
+              latest.task() instanceof VolumeTask.ReplicateVolume task
+                  && state.ledger().unfinishedReplication(task.name()).isPresent();
           if (!latest.requestedBy().equals(Operation.SPEC) && !resumable) {
             throw ApiException.conflict(
                 "operation %s (%s) was started by a command"

@@ -9,10 +9,16 @@ import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupProgress;
+import org.personalcontainers.core.operation.BlockVolumeTask;
+import org.personalcontainers.core.operation.ClusterTask;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationProgress;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
@@ -33,26 +39,24 @@ public record OperationView(Ledger ledger, Plan plan) {
 
   private static OperationList.Kind kind(OperationTask task) {
     return switch (task) {
-      case OperationTask.HealFiles _ -> OperationList.Kind.HEAL_FILES;
-      case OperationTask.ResolveSplitBrain _ -> OperationList.Kind.RESOLVE_SPLIT_BRAIN;
-      case OperationTask.DeleteVolume _, OperationTask.DeleteData _ ->
-          OperationList.Kind.DELETE_VOLUME;
-      case OperationTask.MoveBlockVolume _, OperationTask.MoveData _ ->
-          OperationList.Kind.MOVE_VOLUME;
-      case OperationTask.ReplicateVolume _ -> OperationList.Kind.REPLICATE_VOLUME;
-      case OperationTask.ChangeBricks _ -> OperationList.Kind.CHANGE_BRICKS;
-      case OperationTask.SwitchStorageTls _ -> OperationList.Kind.SWITCH_STORAGE_TLS;
-      case OperationTask.MaintainNodes _ -> OperationList.Kind.MAINTAIN_NODES;
-      case OperationTask.VerifyCopies _ -> OperationList.Kind.VERIFY_VOLUME;
-      case OperationTask.ResolveCopies _ -> OperationList.Kind.RESOLVE_VOLUME;
-      case OperationTask.PrepareVolume _ -> OperationList.Kind.PREPARE_VOLUME;
-      case OperationTask.PullImages _ -> OperationList.Kind.PULL_IMAGES;
-      case OperationTask.ShutDown _ -> OperationList.Kind.SHUT_DOWN;
-      case OperationTask.SelfTest _ -> OperationList.Kind.SELF_TEST;
-      case OperationTask.Rebalance _ -> OperationList.Kind.REBALANCE;
-      case OperationTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
-      case OperationTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;
-      case OperationTask.Backup(var action, _) ->
+      case VolumeTask.HealFiles _ -> OperationList.Kind.HEAL_FILES;
+      case VolumeTask.ResolveSplitBrain _ -> OperationList.Kind.RESOLVE_SPLIT_BRAIN;
+      case VolumeTask.DeleteVolume _, DataTask.DeleteData _ -> OperationList.Kind.DELETE_VOLUME;
+      case BlockVolumeTask.MoveBlockVolume _, DataTask.MoveData _ -> OperationList.Kind.MOVE_VOLUME;
+      case VolumeTask.ReplicateVolume _ -> OperationList.Kind.REPLICATE_VOLUME;
+      case VolumeTask.ChangeBricks _ -> OperationList.Kind.CHANGE_BRICKS;
+      case ClusterTask.SwitchStorageTls _ -> OperationList.Kind.SWITCH_STORAGE_TLS;
+      case MaintenanceTask.MaintainNodes _ -> OperationList.Kind.MAINTAIN_NODES;
+      case BlockVolumeTask.VerifyCopies _ -> OperationList.Kind.VERIFY_VOLUME;
+      case DataTask.ResolveCopies _ -> OperationList.Kind.RESOLVE_VOLUME;
+      case BlockVolumeTask.PrepareVolume _ -> OperationList.Kind.PREPARE_VOLUME;
+      case WorkloadTask.PullImages _ -> OperationList.Kind.PULL_IMAGES;
+      case MaintenanceTask.ShutDown _ -> OperationList.Kind.SHUT_DOWN;
+      case ClusterTask.SelfTest _ -> OperationList.Kind.SELF_TEST;
+      case WorkloadTask.Rebalance _ -> OperationList.Kind.REBALANCE;
+      case MaintenanceTask.ReplaceNode _ -> OperationList.Kind.REPLACE_NODE;
+      case ClusterTask.RecoverCluster _ -> OperationList.Kind.RECOVER_CLUSTER;
+      case WorkloadTask.Backup(var action, _) ->
           switch (action) {
             case BackupAction.BackUp _ -> OperationList.Kind.BACK_UP;
             case BackupAction.Restore _, BackupAction.RestoreFile _ -> OperationList.Kind.RESTORE;
@@ -67,7 +71,7 @@ public record OperationView(Ledger ledger, Plan plan) {
     Optional<OperationProgress> progress = Optional.empty();
     // The plan omits a comparison, because the cluster is converged meanwhile.
     if (operation.isRunning()
-        && operation.task() instanceof OperationTask.VerifyCopies(var volumes, var position)) {
+        && operation.task() instanceof BlockVolumeTask.VerifyCopies(var volumes, var position)) {
       progress =
           Optional.of(
               new OperationProgress(
@@ -92,7 +96,7 @@ public record OperationView(Ledger ledger, Plan plan) {
             .filter(wait -> wait.kind() != PlanResponse.Kind.OPERATION)
             .filter(wait -> wait.kind() != PlanResponse.Kind.UNMANAGED)
             .toList();
-    boolean cancelable = operation.isRunning() && operation.task().cancelable(ledger);
+    boolean cancelable = operation.isRunning() && ledger.canCancel(operation.task());
     return new OperationList.Item(
         operation.id(),
         kind(operation.task()),
@@ -112,11 +116,11 @@ public record OperationView(Ledger ledger, Plan plan) {
         operation.task().scope() instanceof OperationScope.OfStack(StackName stack)
             ? Optional.of(stack)
             : Optional.empty(),
-        operation.task() instanceof OperationTask.Backup task
+        operation.task() instanceof WorkloadTask.Backup task
             ? task.progress().map(BackupProgress::finishedParts).orElse(List.of())
             : List.of(),
-        operation.task() instanceof OperationTask.DeleteData task ? task.locations() : List.of(),
-        operation.task() instanceof OperationTask.PullImages task
+        operation.task() instanceof DataTask.DeleteData task ? task.locations() : List.of(),
+        operation.task() instanceof WorkloadTask.PullImages task
             ? task.backup()
             : Optional.empty());
   }

@@ -7,13 +7,14 @@ import org.personalcontainers.core.api.storage.VolumeDeletion;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.gluster.plan.VolumeDeletionPlanner;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -27,7 +28,7 @@ public record VolumeDeletionService(ApiContext context) {
   public VolumeDeletion delete(RequestContext request, VolumeName name)
       throws InterruptedException {
     VolumeRecord record = check(context.state(), name);
-    OperationTask task = new OperationTask.DeleteVolume(name);
+    OperationTask task = new VolumeTask.DeleteVolume(name);
     OperationService operations = new OperationService(context);
     // Repeating the request continues the operation, for example to approve it.
     Optional<Operation> running =

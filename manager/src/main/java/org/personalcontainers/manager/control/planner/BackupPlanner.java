@@ -15,7 +15,7 @@ import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -34,11 +34,11 @@ record BackupPlanner(
     PlanningInput input,
     OperationSteps steps,
     NamedVolumePlanner volumes,
-    OperationTask.Backup task) {
+    WorkloadTask.Backup task) {
 
   static void plan(PlanningInput input, PlanBuilder builder) {
     for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.Backup task) {
+      if (operation.task() instanceof WorkloadTask.Backup task) {
         OperationSteps steps = new OperationSteps(operation, input, builder);
         new BackupPlanner(
                 input, steps, new NamedVolumePlanner(input, steps, new BlockPlacement(input)), task)

@@ -10,7 +10,8 @@ import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.BlockVolumeTask;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.BrickFenceCheck;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -24,7 +25,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.BlockStep;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.WriteLedger;
 
 /**
@@ -105,7 +106,7 @@ final class BlockVolumePlanner {
     if (!labels.equals(member.labels()) && input.spec().nodes().containsKey(node)) {
       builder.add(
           PlanSubject.Kind.LABELS.named(node),
-          new SwarmStep.LabelNode(view.via(), member.id(), node, member.labels(), labels));
+          new MemberStep.LabelNode(view.via(), member.id(), node, member.labels(), labels));
     }
   }
 
@@ -221,9 +222,8 @@ final class BlockVolumePlanner {
   }
 
   private Optional<HostPath> savedShards(BlockVolumeName volume) {
-    return input.ledger().operations().running(OperationTask.ResolveCopies.class).stream()
-        .filter(task ->
-            task.name().equals(volume) && task.phase() == OperationTask.DataTask.Phase.WORKING)
+    return input.ledger().operations().running(DataTask.ResolveCopies.class).stream()
+        .filter(task -> task.name().equals(volume) && task.phase() == DataTask.Phase.WORKING)
         .map(task -> task.saveDirectory(task.keep()))
         .findFirst();
   }
@@ -235,8 +235,8 @@ final class BlockVolumePlanner {
   private void grow(
       BlockVolumeName volume, NodeName node, BlockStatus.Device device, BlockVolumeGroup group) {
     long size = device.sizeBytes();
-    Optional<OperationTask.PrepareVolume> copy =
-        input.ledger().operations().running(OperationTask.PrepareVolume.class).stream()
+    Optional<BlockVolumeTask.PrepareVolume> copy =
+        input.ledger().operations().running(BlockVolumeTask.PrepareVolume.class).stream()
             .filter(task -> task.name().equals(volume))
             .findFirst();
     // Only the copy writes to a stopped stack's volume, and some nodes unmount a volume to enlarge
@@ -249,7 +249,7 @@ final class BlockVolumePlanner {
         isFilling
             ? size + Math.min(size, MAX_GROWTH_BYTES)
             : group.initialBytes(volume).orElse(size);
-    long requested = copy.map(OperationTask.PrepareVolume::sizeBytes).orElse(0L);
+    long requested = copy.map(BlockVolumeTask.PrepareVolume::sizeBytes).orElse(0L);
     long grown = Math.min(limit(volume, group), Math.max(wanted, requested));
     if (device.state() == BlockStatus.State.ATTACHING) {
       await(volume, node, "the volume to be checked and mounted");

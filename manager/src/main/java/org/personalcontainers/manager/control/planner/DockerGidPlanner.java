@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -19,10 +19,10 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Gives the docker group the same GID on all nodes if they share a volume. The GID of the nodes
@@ -81,7 +81,7 @@ final class DockerGidPlanner implements ResourcePlanner {
     TreeMap<NodeName, GroupId> owners = new TreeMap<>(gids);
     owners.keySet().removeIf(node -> !ownsFiles(input, node));
     for (Operation operation : input.ledger().operations().running()) {
-      if (owners.isEmpty() && operation.task() instanceof OperationTask.ReplicateVolume task) {
+      if (owners.isEmpty() && operation.task() instanceof VolumeTask.ReplicateVolume task) {
         return Optional.ofNullable(gids.get(task.source()));
       }
     }

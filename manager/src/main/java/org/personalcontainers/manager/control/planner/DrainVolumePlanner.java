@@ -17,7 +17,7 @@ import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.SwarmNode;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.MemberStep;
 
 /**
  * Moves the block volumes off a draining node one stack at a time, because databases that stop and
@@ -104,6 +104,6 @@ final class DrainVolumePlanner {
         .forEach(volume -> labels.remove(volume.label()));
     builder.add(
         PlanSubject.Kind.LABELS.named(node),
-        new SwarmStep.LabelNode(view.via(), member.id(), node, member.labels(), labels));
+        new MemberStep.LabelNode(view.via(), member.id(), node, member.labels(), labels));
   }
 }

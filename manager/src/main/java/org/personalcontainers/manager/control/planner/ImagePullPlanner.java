@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask.PullImages;
+import org.personalcontainers.core.operation.WorkloadTask.PullImages;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;

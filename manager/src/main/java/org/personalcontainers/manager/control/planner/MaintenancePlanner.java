@@ -9,10 +9,10 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.MaintenanceTask.MaintainNodes;
+import org.personalcontainers.core.operation.MaintenanceTask.MaintainNodes.Phase;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
-import org.personalcontainers.core.operation.OperationTask.MaintainNodes.Phase;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.OperationSteps;
@@ -23,13 +23,13 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * Starts the jobs of a rolling reboot or upgrade, and decides whether its phase is complete. The
@@ -41,14 +41,14 @@ public record MaintenancePlanner(PlanningInput input, Operation operation, Maint
       OperationSteps steps = new OperationSteps(operation, input, builder);
       switch (operation.task()) {
         case MaintainNodes task -> new MaintenancePlanner(input, operation, task).planPhase(steps);
-        case OperationTask.Rebalance task -> rebalance(steps, task.services());
+        case WorkloadTask.Rebalance task -> rebalance(steps, task.services());
         default -> {}
       }
     }
   }
 
   private static void rebalance(
-      OperationSteps steps, List<OperationTask.Rebalance.Service> services) {
+      OperationSteps steps, List<WorkloadTask.Rebalance.Service> services) {
     PlanningInput.SwarmView view = steps.input().swarm().orElse(null);
     if (view == null || !(view.cluster().stacks() instanceof Fact.Known(var stacks))) {
       steps.waitFor("the swarm to report its services");

@@ -8,16 +8,16 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.json.DataUsage;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.DataTask.MoveData.Copy;
+import org.personalcontainers.core.operation.DataTask.Phase;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.DataTask.Phase;
-import org.personalcontainers.core.operation.OperationTask.MoveData.Copy;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.OperationSteps.NodeJob;
@@ -28,10 +28,11 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
 
 /** Plans the operations that move and delete the data of stacks. */
 record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacement placement) {
@@ -41,20 +42,20 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
       OperationSteps steps = new OperationSteps(operation, input, builder);
       var planner = new NamedVolumePlanner(input, steps, new BlockPlacement(input));
       switch (operation.task()) {
-        case OperationTask.MoveBlockVolume task -> planner.attach(task);
-        case OperationTask.DataTask task when task.phase() == Phase.COMMITTING ->
+        case BlockVolumeTask.MoveBlockVolume task -> planner.attach(task);
+        case DataTask task when task.phase() == Phase.COMMITTING ->
             steps.progress("saving the change", 0, 0);
-        case OperationTask.MoveData task -> planner.move(task);
-        case OperationTask.ResolveCopies task -> planner.resolve(task);
+        case DataTask.MoveData task -> planner.move(task);
+        case DataTask.ResolveCopies task -> planner.resolve(task);
 
-        case OperationTask.DeleteData task -> planner.delete(task);
+        case DataTask.DeleteData task -> planner.delete(task);
         default -> {}
       }
     }
   }
 
   /** {@link BlockPlacement} prefers the node while the operation runs. */
-  private void attach(OperationTask.MoveBlockVolume task) {
+  private void attach(BlockVolumeTask.MoveBlockVolume task) {
     BlockPlacement.Claim claim = placement.claims().get(task.name());
     if (claim == null) {
       steps.fail("no running stack uses the volume");
@@ -71,7 +72,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   /** In the second phase, {@link BlockVolumePlanner} attaches the volume with the saved shards. */
-  private void resolve(OperationTask.ResolveCopies task) {
+  private void resolve(DataTask.ResolveCopies task) {
     if (task.phase() == Phase.WORKING) {
       if (isAvailable(new DataLocation.Block(task.name()), task.keep().node())) {
         steps.advance(Phase.COMMITTING);
@@ -90,7 +91,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   /** The chosen copy is last, because only the other bricks can tell that it is outdated. */
-  private boolean saveShards(OperationTask.ResolveCopies task) {
+  private boolean saveShards(DataTask.ResolveCopies task) {
     List<BrickLocation> bricks = new ArrayList<>(input.ledger().blockStoreBricks());
     bricks.sort(Comparator.comparing(task.keep()::equals));
     for (BrickLocation brick : bricks) {
@@ -110,7 +111,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
     return true;
   }
 
-  private void move(OperationTask.MoveData task) {
+  private void move(DataTask.MoveData task) {
     if (input.stacks().getOrDefault(task.stack(), new DesiredStack.Removed())
         instanceof DesiredStack.Removed) {
       steps.fail("stack " + task.stack() + " was removed");
@@ -126,7 +127,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   /** Finds the problems that it can while the stack is still running. */
-  private void prepare(OperationTask.MoveData task) {
+  private void prepare(DataTask.MoveData task) {
     NodeName first = task.copies().getFirst().node();
     NodeName reader =
         task.source() instanceof DataLocation.Block(var volume)
@@ -149,7 +150,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   /** The first measurement is that of the source. */
-  private void checkTargets(OperationTask.MoveData task, List<DataUsage> usage) {
+  private void checkTargets(DataTask.MoveData task, List<DataUsage> usage) {
     long required = usage.getFirst().requiredBytes();
     for (int i = 0; i < task.copies().size(); i++) {
       Copy copy = task.copies().get(i);
@@ -202,7 +203,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   /** {@link PlanningInput} makes the stack's planner stop it. */
-  private boolean isStopped(OperationTask.MoveData task) {
+  private boolean isStopped(DataTask.MoveData task) {
     Optional<Boolean> exists = exists(task.stack());
     JobId stopped = steps.operation().job("unused");
     if (exists.orElse(false)
@@ -218,7 +219,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
     return input.observedStacks().map(stacks -> stacks.containsKey(stack));
   }
 
-  private boolean copy(OperationTask.MoveData task) {
+  private boolean copy(DataTask.MoveData task) {
     long bytes =
         input.statuses().values().stream()
             .flatMap(node -> node.job(steps.operation().job("measure-source")).stream())
@@ -241,7 +242,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
     return true;
   }
 
-  private void delete(OperationTask.DeleteData task) {
+  private void delete(DataTask.DeleteData task) {
     List<BlockVolumeName> blocks =
         task.locations().stream()
             .flatMap(
@@ -260,7 +261,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   /** From the next phase on, {@link BlockPlacement} gives the volumes to no node. */
-  private void prepare(OperationTask.DeleteData task, List<BlockVolumeName> blocks) {
+  private void prepare(DataTask.DeleteData task, List<BlockVolumeName> blocks) {
     if (blocks.stream().anyMatch(placement.claims()::containsKey)) {
       steps.fail("a stack uses the volume again");
     } else if (steps.awaitApproval("permanently " + task.description())) {
@@ -279,7 +280,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
   }
 
   /** Each node deletes a shared directory in turn, because the volume may not be replicated. */
-  private boolean deleteFiles(OperationTask.DeleteData task) {
+  private boolean deleteFiles(DataTask.DeleteData task) {
     for (int i = 0; i < task.locations().size(); i++) {
       DataLocation location = task.locations().get(i);
       boolean isBlock = location instanceof DataLocation.Block;

@@ -9,8 +9,8 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.operation.ClusterTask.RecoverCluster;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask.RecoverCluster;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -23,17 +23,17 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.GlusterdStep.ResetLostNode;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.StorageStep.ResetLostNode;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /**
  * Restores the swarm's quorum during a recovery, and finishes the operation. Other planners remove
@@ -88,7 +88,7 @@ final class RecoveryPlanner implements ResourcePlanner {
                   + " the stacks are redeployed automatically"));
     } else if (membership.isEmpty()
         || member.filter(known -> known.swarm().isEmpty()).isPresent()) {
-      steps.add(new SwarmStep.ForceNewSwarm(node, spec.address(), id));
+      steps.add(new DaemonStep.ForceNewSwarm(node, spec.address(), id));
     }
   }
 

@@ -3,11 +3,10 @@ package org.personalcontainers.manager.control.planner;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.ClusterTask.SelfTest;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask.SelfTest;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -15,6 +14,7 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Starts the job of a self-test's current check. The {@code SelfTestHandler} records its result.

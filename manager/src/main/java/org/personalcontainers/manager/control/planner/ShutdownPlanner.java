@@ -9,8 +9,8 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.MaintenanceTask.ShutDown;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask.ShutDown;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
@@ -21,7 +21,7 @@ import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.HostStep;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.MemberStep;
 
 /**
  * The only planner during a shutdown. The {@code ShutdownHandler} begins each phase, because that
@@ -137,7 +137,7 @@ public record ShutdownPlanner(PlanningInput input, Operation operation) {
     for (SwarmNode member : members) {
       if (member.availability() == (pausing ? Availability.ACTIVE : Availability.PAUSE)) {
         steps.add(
-            new SwarmStep.SetAvailability(
+            new MemberStep.SetAvailability(
                 view.via(),
                 member.id(),
                 member.hostname(),

@@ -17,9 +17,9 @@ import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeSpec;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.volume.MountStatus;
 
 /**
  * The prerequisites for deploying stacks.

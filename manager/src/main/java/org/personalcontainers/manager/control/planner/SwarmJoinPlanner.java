@@ -23,8 +23,10 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.MemberStep.RemoveMember;
 import org.personalcontainers.core.step.SwarmStep;
-import org.personalcontainers.core.step.SwarmStep.RemoveMember;
 import org.personalcontainers.core.step.WriteLedger;
 
 /**
@@ -109,7 +111,7 @@ final class SwarmJoinPlanner {
       case Fact.Known<SwarmMembership>(SwarmMembership.Pending pending) ->
           abandon(node, pending.reason());
       case Fact.Known<SwarmMembership>(SwarmMembership.ClockSkew clockSkew) ->
-          builder.add(SUBJECT, new SwarmStep.RestartDocker(node.name()));
+          builder.add(SUBJECT, new DaemonStep.RestartDocker(node.name()));
       case Fact.Known<SwarmMembership>(SwarmMembership.RolledBack rolledBack) ->
           builder.waitFor(SUBJECT, node.name(), AWAITING_DEMOTION);
     }
@@ -128,14 +130,14 @@ final class SwarmJoinPlanner {
    */
   private void abandon(NodeSpec node, String reason) {
     if (input.swarm().isPresent()) {
-      builder.add(SUBJECT, new SwarmStep.AbandonJoin(node.name()));
+      builder.add(SUBJECT, new DaemonStep.AbandonJoin(node.name()));
     } else {
       builder.addWaiting(SUBJECT, node.name(), new Reason.Unknown(reason));
     }
   }
 
   private void check(NodeSpec node, SwarmMembership.Member member) {
-    SwarmStep leave = new SwarmStep.LeaveSwarm(node.name(), member.id());
+    SwarmStep leave = new DaemonStep.LeaveSwarm(node.name(), member.id());
     Optional<SwarmView> clusterView = input.swarm();
     if (clusterView.filter(view -> isUnknownMember(view, member)).isPresent()) {
       builder.add(SUBJECT, leave);
@@ -243,7 +245,7 @@ final class SwarmJoinPlanner {
     }
     builder.add(
         SUBJECT,
-        new SwarmStep.JoinSwarm(
+        new DaemonStep.JoinSwarm(
             node.name(), node.address(), swarm, role, via.get().name(), via.get().address()));
   }
 
@@ -274,7 +276,7 @@ final class SwarmJoinPlanner {
   /** Returns true if the member's join was interrupted and no node reports its ID. */
   private static boolean isAbandonedJoin(PlanningInput input, SwarmNode member) {
     return member.isAbandonedJoin()
-        && RunningSteps.all(input).noneMatch(SwarmStep.JoinSwarm.class::isInstance)
+        && RunningSteps.all(input).noneMatch(DaemonStep.JoinSwarm.class::isInstance)
         && input.spec().nodes().keySet().stream()
             .allMatch(node -> hasOtherIdentity(input, node, member.id()));
   }
@@ -350,7 +352,7 @@ final class SwarmJoinPlanner {
     }
 
     private SwarmStep drain(SwarmNode member) {
-      return new SwarmStep.SetAvailability(
+      return new MemberStep.SetAvailability(
           view.via(), member.id(), member.hostname(), Availability.DRAIN, member.version());
     }
   }

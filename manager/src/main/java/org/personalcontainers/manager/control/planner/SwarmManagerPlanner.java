@@ -18,10 +18,12 @@ import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.DaemonStep;
+import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.step.MemberStep.DemoteNode;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
 import org.personalcontainers.core.step.SwarmStep;
-import org.personalcontainers.core.step.SwarmStep.DemoteNode;
 
 /**
  * Promotes and demotes nodes until the swarm managers match the spec. Avoids an even number of
@@ -125,11 +127,11 @@ final class SwarmManagerPlanner {
 
   private boolean addsManager(Step running) {
     return switch (running) {
-      case SwarmStep.JoinSwarm join ->
+      case DaemonStep.JoinSwarm join ->
           join.role() == SwarmRole.MANAGER
               && input.member(join.node()).isEmpty()
               && !hasJoined(join.node());
-      case SwarmStep.PromoteNode promote ->
+      case MemberStep.PromoteNode promote ->
           view.cluster()
               .node(promote.member())
               .filter(member -> member.role() == SwarmRole.WORKER)
@@ -295,7 +297,7 @@ final class SwarmManagerPlanner {
 
   private void promote(SwarmNode member, NodeName via) {
     builder.add(
-        SUBJECT, new SwarmStep.PromoteNode(via, member.id(), member.hostname(), member.version()));
+        SUBJECT, new MemberStep.PromoteNode(via, member.id(), member.hostname(), member.version()));
   }
 
   /** Reports the desired managers that are not managers and are not promoted in this pass. */

@@ -21,7 +21,7 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.WriteLedger;
 
 /** Initializes the swarm exactly once and joins all nodes in the spec to it. */
@@ -150,9 +150,9 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
                   id -> builder.add(SUBJECT, new WriteLedger(new LedgerEntry.SwarmCreated(id))),
                   () -> builder.addWaiting(SUBJECT, spec.name(), foreign(spec.name(), member)));
       case Fact.Known<SwarmMembership>(SwarmMembership.Pending pending) ->
-          builder.add(SUBJECT, new SwarmStep.AbandonJoin(spec.name()));
+          builder.add(SUBJECT, new DaemonStep.AbandonJoin(spec.name()));
       case Fact.Known<SwarmMembership>(SwarmMembership.ClockSkew clockSkew) ->
-          builder.add(SUBJECT, new SwarmStep.RestartDocker(spec.name()));
+          builder.add(SUBJECT, new DaemonStep.RestartDocker(spec.name()));
       case Fact.Known<SwarmMembership>(SwarmMembership.RolledBack rolledBack) ->
           builder.addWaiting(SUBJECT, spec.name(), new Reason.Unknown(rolledBack.reason()));
     }
@@ -167,7 +167,7 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
     defaultAddressPool(input.spec())
         .ifPresentOrElse(
             pool ->
-                builder.add(SUBJECT, new SwarmStep.InitSwarm(spec.name(), spec.address(), pool)),
+                builder.add(SUBJECT, new DaemonStep.InitSwarm(spec.name(), spec.address(), pool)),
             () -> builder.addWaiting(SUBJECT, spec.name(), noPool()));
   }
 
@@ -177,7 +177,7 @@ final class SwarmMembershipPlanner implements ResourcePlanner {
    * fallback that overlaps no node address and no network in the spec. /
    */
   private static Optional<Subnet> defaultAddressPool(ClusterSpec spec) {
-    return Stream.concat(Stream.of(SwarmStep.InitSwarm.DEFAULT_POOL), FALLBACK_POOLS.stream())
+    return Stream.concat(Stream.of(DaemonStep.InitSwarm.DEFAULT_POOL), FALLBACK_POOLS.stream())
         .filter(pool -> isFree(spec, pool))
         .findFirst();
   }

@@ -34,6 +34,7 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.SwarmStep;
 
 /** Plans the labels and the availability of every swarm node, and the swarm's heartbeat period. */
@@ -99,7 +100,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
     if (member.availability() != availability) {
       builder.add(
           PlanSubject.Kind.AVAILABILITY.named(node.name()),
-          new SwarmStep.SetAvailability(
+          new MemberStep.SetAvailability(
               view.via(), member.id(), node.name(), availability, member.version()));
     }
     new SwarmNodeLabels(input, node, member)
@@ -107,7 +108,7 @@ final class SwarmNodePlanner implements ResourcePlanner {
         .ifPresent(labels ->
             builder.add(
                 PlanSubject.Kind.LABELS.named(node.name()),
-                new SwarmStep.LabelNode(
+                new MemberStep.LabelNode(
                     view.via(), member.id(), node.name(), member.labels(), labels)));
   }
 

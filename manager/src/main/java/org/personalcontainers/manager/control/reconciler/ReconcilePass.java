@@ -3,7 +3,7 @@ package org.personalcontainers.manager.control.reconciler;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 
 /**
  * The input and the plan of one reconcile pass.
@@ -23,8 +23,8 @@ public record ReconcilePass(
   /** Returns the number of files that the planned heal steps cover. */
   int pendingHeals() {
     return plan.steps().stream()
-        .filter(StorageStep.HealVolume.class::isInstance)
-        .map(StorageStep.HealVolume.class::cast)
+        .filter(VolumeStep.HealVolume.class::isInstance)
+        .map(VolumeStep.HealVolume.class::cast)
         .mapToInt(heal -> input.pendingHeals(heal.volume()).orElse(0))
         .sum();
   }

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 
 /** Tracks steps that keep returning {@code Retry}, with the start time and the last reason. */
 public final class RetryingStepTracker {
@@ -71,9 +71,9 @@ public final class RetryingStepTracker {
 
   /** A node may try to join through different managers. These attempts count as one delay. */
   private void mergeJoinAttempts(Step step) {
-    if (step instanceof SwarmStep.JoinSwarm join) {
+    if (step instanceof DaemonStep.JoinSwarm join) {
       streaks.keySet().stream()
-          .filter(other -> other instanceof SwarmStep.JoinSwarm)
+          .filter(other -> other instanceof DaemonStep.JoinSwarm)
           .filter(other -> other.node().equals(join.node()))
           .findFirst()
           .flatMap(other -> Optional.ofNullable(streaks.remove(other)))
@@ -93,8 +93,8 @@ public final class RetryingStepTracker {
 
   /** Returns the step and its helper steps: a hung join is abandoned before the next attempt. */
   public static Set<NodeStep> relatedSteps(NodeStep step) {
-    boolean joins = step instanceof SwarmStep.JoinSwarm || step instanceof SwarmStep.InitSwarm;
-    return joins ? Set.of(step, new SwarmStep.AbandonJoin(step.node())) : Set.of(step);
+    boolean joins = step instanceof DaemonStep.JoinSwarm || step instanceof DaemonStep.InitSwarm;
+    return joins ? Set.of(step, new DaemonStep.AbandonJoin(step.node())) : Set.of(step);
   }
 
   public void onResult(NodeStep step, StepResult result) {

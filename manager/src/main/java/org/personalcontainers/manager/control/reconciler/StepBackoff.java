@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.step.NodeStep;
+import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 
 /**
  * Decides when steps are retried and when the next pass runs, backing off while the leader makes no
@@ -120,8 +121,8 @@ final class StepBackoff {
     retries.keySet().retainAll(unfinished);
     backoffs.keySet().retainAll(unfinished);
     if (pendingHeals < minPendingHeals) {
-      completed.keySet().removeIf(StorageStep.HealVolume.class::isInstance);
-      backoffs.keySet().removeIf(StorageStep.HealVolume.class::isInstance);
+      completed.keySet().removeIf(VolumeStep.HealVolume.class::isInstance);
+      backoffs.keySet().removeIf(VolumeStep.HealVolume.class::isInstance);
     }
     minPendingHeals =
         pendingHeals == 0 || minPendingHeals == 0
@@ -170,7 +171,7 @@ final class StepBackoff {
     Repetition repetition = completed.merge(step, new Repetition(1, clock.now()), Repetition::plus);
     if (repetition.count() > MAX_FAST_RETRIES) {
       long max =
-          step instanceof StorageStep.HealVolume ? MAX_BACKOFF_MILLIS : timing.maxStuckBackoff();
+          step instanceof VolumeStep.HealVolume ? MAX_BACKOFF_MILLIS : timing.maxStuckBackoff();
       long delay = Math.min(clock.now() - repetition.since(), max);
       backoffs.put(step, new Backoff(0, clock.now() + delay, clock.now() + delay));
     }
@@ -179,7 +180,7 @@ final class StepBackoff {
       return Math.max(
           repeatDelay(repetition.count(), timing), ReconcileTiming.BUSY_DEBOUNCE_MILLIS);
     }
-    return inFlight.isEmpty() || step instanceof StorageStep.PoolStep
+    return inFlight.isEmpty() || step instanceof PoolStep
         ? repeatDelay(repetition.count(), timing)
         : Math.max(repeatDelay(repetition.count(), timing), ReconcileTiming.RESULT_BATCH_MILLIS);
   }

@@ -6,7 +6,7 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
-import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.MemberStep;
 
 /** Tracks whether a block volume is moving. Its app is down, so the next pass is urgent. */
 final class VolumeMoveTracker {
@@ -29,7 +29,7 @@ final class VolumeMoveTracker {
   /** A drain stops a holder's services by changing its labels or its availability. */
   private static boolean startsDrain(ReconcilePass pass) {
     PlanningInput input = pass.input();
-    return pass.plan().steps().stream().anyMatch(SwarmStep.MemberStep.class::isInstance)
+    return pass.plan().steps().stream().anyMatch(MemberStep.class::isInstance)
         && input.ledger().blocks().volumes().values().stream()
             .flatMap(volume -> volume.holder().stream())
             .anyMatch(input::drains);

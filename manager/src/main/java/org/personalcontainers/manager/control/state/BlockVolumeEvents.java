@@ -13,7 +13,7 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
@@ -93,7 +93,7 @@ final class BlockVolumeEvents {
             .map(BlockStatus.Device::state);
     if (state.equals(Optional.of(BlockStatus.State.FAILED)) && placement.belongsOn(volume, node)) {
       boolean planned =
-          !input.ledger().operations().running(OperationTask.SwitchStorageTls.class).isEmpty();
+          !input.ledger().operations().running(ClusterTask.SwitchStorageTls.class).isEmpty();
       if (!planned) {
         errors.put(volume, new IoError(node, now));
       }

@@ -16,8 +16,8 @@ import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.ledger.ApprovalId;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -384,7 +384,7 @@ public final class ReconcileRecorder implements ReconcileListener {
           case RUNNING, CANCELED -> {}
         }
         if (operation.state() == Operation.State.SUCCEEDED
-            && operation.task() instanceof OperationTask.ReplaceNode task) {
+            && operation.task() instanceof MaintenanceTask.ReplaceNode task) {
           events.record(
               EventType.NODE_REMOVED,
               EventSubject.node(task.oldNode()),

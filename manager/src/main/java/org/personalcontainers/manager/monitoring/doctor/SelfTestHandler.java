@@ -11,12 +11,12 @@ import org.personalcontainers.core.api.cluster.MaintenanceStatus;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.doctor.DiagnosticCheck;
 import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.operation.ClusterTask.SelfTest;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
-import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.SelfTest;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -224,11 +224,11 @@ public record SelfTestHandler(ApiContext context) implements OperationHandler<Se
             .findFirst()
             .orElse(task.current().node());
     var deletion =
-        new OperationTask.DeleteData(
+        new DataTask.DeleteData(
             Optional.empty(),
             List.of(new DataLocation.Block(task.name())),
             via,
-            OperationTask.DataTask.Phase.PREPARING);
+            DataTask.Phase.PREPARING);
     Operations started =
         state.withStarted(deletion, user, context.clock().instant()).ledger().operations();
     return state.with(state.ledger().with(started.with(started.all().getLast().withApproval())));

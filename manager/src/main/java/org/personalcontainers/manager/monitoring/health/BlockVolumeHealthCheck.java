@@ -10,7 +10,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.ledger.BlockLedger;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
@@ -36,7 +36,7 @@ final class BlockVolumeHealthCheck implements HealthCheck {
         .claims()
         .forEach((volume, claim) -> {
           // No service uses the volume of a self-test, which reports its own failures.
-          if (input.cluster().ledger().operations().running(OperationTask.SelfTest.class).stream()
+          if (input.cluster().ledger().operations().running(ClusterTask.SelfTest.class).stream()
               .anyMatch(test -> test.name().equals(volume))) {
             return;
           }

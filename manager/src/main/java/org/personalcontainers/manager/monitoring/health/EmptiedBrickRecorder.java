@@ -3,10 +3,10 @@ package org.personalcontainers.manager.monitoring.health;
 import java.util.List;
 import java.util.Map;
 import org.personalcontainers.core.health.HealthReport;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.request.ApiContext;
 

@@ -6,9 +6,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Severity;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 
@@ -25,8 +26,8 @@ final class OperationHealthCheck implements HealthCheck {
     for (Operation operation : operations.all()) {
       if (operation.state() == Operation.State.FAILED
           && !operation.retried()
-          && !(operation.task() instanceof OperationTask.Backup backup
-              && (backup.writes() || backup.priority() != OperationTask.Backup.Priority.RESTORE))
+          && !(operation.task() instanceof WorkloadTask.Backup backup
+              && (backup.writes() || backup.priority() != WorkloadTask.Backup.Priority.RESTORE))
           && operations.latestLike(operation.task()).equals(Optional.of(operation))) {
         check(operation, input, findings);
       }
@@ -35,7 +36,7 @@ final class OperationHealthCheck implements HealthCheck {
 
   private static void check(Operation failed, HealthInput input, FindingCollector findings) {
     boolean required =
-        failed.task() instanceof OperationTask.MaintainNodes
+        failed.task() instanceof MaintenanceTask.MaintainNodes
             || input.plan().waiting().stream()
                 .anyMatch(item ->
                     item.reason() instanceof Reason.NeedsOperator needs

@@ -19,11 +19,13 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MountStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.manager.control.preview.PlanView;
 
 /**
@@ -110,10 +112,10 @@ final class ReconciliationHealthCheck implements HealthCheck {
       NodeStep step, PlanResponse.Kind kind, String problem, Optional<String> remedy) {
     PlanSubject subject =
         switch (step) {
-          case StorageStep.MountVolume mount -> PlanSubject.Kind.MOUNT.named(mount.volume());
-          case StorageStep.StartVolume start -> PlanSubject.Kind.VOLUME.named(start.volume());
-          case StorageStep.StartBrick start -> PlanSubject.Kind.VOLUME.named(start.volume());
-          case StorageStep.HealVolume heal -> PlanSubject.Kind.VOLUME.named(heal.volume());
+          case MountStep.MountVolume mount -> PlanSubject.Kind.MOUNT.named(mount.volume());
+          case VolumeStep.StartVolume start -> PlanSubject.Kind.VOLUME.named(start.volume());
+          case GlusterdStep.StartBrick start -> PlanSubject.Kind.VOLUME.named(start.volume());
+          case VolumeStep.HealVolume heal -> PlanSubject.Kind.VOLUME.named(heal.volume());
           case SwarmStep.DeployStack deploy -> PlanSubject.Kind.STACK.named(deploy.stack());
           default ->
               BlockVolumeHealthCheck.volumeOf(step)

@@ -13,7 +13,7 @@ import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.health.StorageHealth.BrickHealth;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
-import org.personalcontainers.core.ledger.BrickLocation;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /** Reports damage that Gluster does not heal by itself: split-brain and emptied bricks. */
 final class VolumeDataHealthCheck implements HealthCheck {

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.MountStep;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.MountStatus;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Reports volumes that are unavailable or have lost redundancy. */
 final class VolumeHealthCheck implements HealthCheck {
@@ -90,7 +90,7 @@ final class VolumeHealthCheck implements HealthCheck {
   private static String retryReason(VolumeState volume, NodeStatus status) {
     return volume.input().problems().delayed().entrySet().stream()
         .filter(entry ->
-            entry.getKey() instanceof StorageStep.MountVolume mount
+            entry.getKey() instanceof MountStep.MountVolume mount
                 && mount.node().equals(status.node())
                 && mount.volume().equals(volume.name()))
         .map(entry -> " Mounting it fails: " + entry.getValue().problem() + ".")

@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.StorageHealth;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
@@ -16,6 +15,7 @@ import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.volume.BrickLocation;
 
 /**
  * Combines what all nodes report about one volume.

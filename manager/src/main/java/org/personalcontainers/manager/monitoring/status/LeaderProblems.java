@@ -13,7 +13,7 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.manager.control.planner.DesiredManagers;
 import org.personalcontainers.manager.control.reconciler.RetryingStepTracker;
 import org.personalcontainers.manager.control.state.ClusterAccess;
@@ -84,7 +84,7 @@ public record LeaderProblems(
 
   /** Clients wait neither for steps that make no progress nor for heals, which can take hours. */
   boolean countsAsWork(Step step) {
-    return !(step instanceof StorageStep.HealVolume)
+    return !(step instanceof VolumeStep.HealVolume)
         && Stream.concat(stuck.keySet().stream(), delayed.keySet().stream())
             .noneMatch(failing -> RetryingStepTracker.relatedSteps(failing).contains(step));
   }

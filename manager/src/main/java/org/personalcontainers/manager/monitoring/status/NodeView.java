@@ -26,9 +26,9 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
 
 /** Builds the API representation of the nodes. */

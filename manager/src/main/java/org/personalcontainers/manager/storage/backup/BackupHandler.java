@@ -25,8 +25,8 @@ import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupProgress;
 import org.personalcontainers.core.operation.BackupResult;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SavedPart;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.operation.OperationHandler;
 import org.personalcontainers.manager.control.operation.RunningOperation;
@@ -43,7 +43,7 @@ import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 
 /** Gives an operation on the repository its jobs, and ends it when the planner has run them. */
-public final class BackupHandler implements OperationHandler<OperationTask.Backup> {
+public final class BackupHandler implements OperationHandler<WorkloadTask.Backup> {
   private static final Duration CHECK_LIFETIME = Duration.ofMinutes(1);
   private static final int MAX_MESSAGE_LENGTH = 600;
 
@@ -55,12 +55,12 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
   }
 
   @Override
-  public Class<OperationTask.Backup> type() {
-    return OperationTask.Backup.class;
+  public Class<WorkloadTask.Backup> type() {
+    return WorkloadTask.Backup.class;
   }
 
   @Override
-  public Wait advance(RunningOperation running, OperationTask.Backup task)
+  public Wait advance(RunningOperation running, WorkloadTask.Backup task)
       throws InterruptedException {
     BackupProgress progress = task.progress().orElse(null);
     try {
@@ -96,7 +96,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
   }
 
   @Override
-  public void fail(RunningOperation running, OperationTask.Backup task, String cause)
+  public void fail(RunningOperation running, WorkloadTask.Backup task, String cause)
       throws InterruptedException {
     fail(running, cause, false);
   }
@@ -150,7 +150,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
         && state.ledger().operations().unfinished().stream()
             .anyMatch(it ->
                 !it.isRunning()
-                    && it.task() instanceof OperationTask.Backup(BackupAction.Restore files, _)
+                    && it.task() instanceof WorkloadTask.Backup(BackupAction.Restore files, _)
                     && files.stack().isEmpty())) {
       throw ApiException.conflict(
           "the shared files were not restored", "run pcctl cluster restore again");
@@ -159,7 +159,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
 
   private void enter(RunningOperation running, BackupAction action, BackupProgress progress)
       throws InterruptedException {
-    running.enter(new OperationTask.Backup(action, Optional.of(progress)));
+    running.enter(new WorkloadTask.Backup(action, Optional.of(progress)));
   }
 
   /** From this commit on, the stack has the restored revision and counts as having partial data. */
@@ -177,7 +177,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
             stack.files(),
             () -> {
               running.enter(
-                  new OperationTask.Backup(action, Optional.of(progress)),
+                  new WorkloadTask.Backup(action, Optional.of(progress)),
                   state -> stack.propose(state, partial));
               return progress;
             });
@@ -188,7 +188,7 @@ public final class BackupHandler implements OperationHandler<OperationTask.Backu
     checked = Instant.EPOCH;
     Instant now = context.clock().instant();
     String cause = error.substring(0, Math.min(error.length(), MAX_MESSAGE_LENGTH));
-    BackupAction action = ((OperationTask.Backup) running.operation().task()).action();
+    BackupAction action = ((WorkloadTask.Backup) running.operation().task()).action();
     String message =
         cause
             + switch (action) {

@@ -34,8 +34,8 @@ import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.BackupProgress;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SavedPart;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
@@ -298,7 +298,7 @@ final class BackupJobList {
     BackupStatus.Result last = BackupRecords.of(context).results().backup(target);
     int attempts = last.success().isEmpty() ? FIRST_BACKUP_ATTEMPTS : BACKUP_ATTEMPTS;
     var task =
-        new OperationTask.Backup(
+        new WorkloadTask.Backup(
             new BackupAction.BackUp(target, BackupAction.Reason.MANUAL, Optional.empty()));
     return last.failure().filter(it -> it.attempts() <= attempts).isPresent()
         || state

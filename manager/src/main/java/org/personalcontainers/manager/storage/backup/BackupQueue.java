@@ -8,10 +8,10 @@ import java.util.Optional;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupProgress;
+import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.Backup;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.WorkloadTask.Backup;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.StackName;
 
@@ -79,11 +79,11 @@ record BackupQueue(Operations operations, PlanningInput input, Instant now) {
             .filter(end -> Duration.between(end, now).abs().compareTo(START_TIME) < 0)
             .isPresent();
     return switch (other.task()) {
-      case OperationTask.MaintainNodes maintenance ->
+      case MaintenanceTask.MaintainNodes maintenance ->
           other.isRunning()
-              ? maintenance.phase() == OperationTask.MaintainNodes.Phase.HEAL
+              ? maintenance.phase() == MaintenanceTask.MaintainNodes.Phase.HEAL
               : hasJustEnded;
-      case OperationTask.ShutDown _ -> hasJustEnded;
+      case MaintenanceTask.ShutDown _ -> hasJustEnded;
       case Backup backup when backup.priority() != Backup.Priority.RESTORE -> false;
       default -> hasJustEnded && other.task().scope().overlaps(task.scope());
     };

@@ -18,7 +18,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.operation.BackupAction;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.StackName;
@@ -123,7 +123,7 @@ public record BackupRecords(SortedMap<DocumentName, StoredDocument> documents) {
 
   /** Returns whether a backup of the stack has begun, or is in the queue. */
   public static boolean isRunning(Ledger ledger, Optional<StackName> stack) {
-    return ledger.operations().running(OperationTask.Backup.class).stream()
+    return ledger.operations().running(WorkloadTask.Backup.class).stream()
         .anyMatch(it ->
             it.action() instanceof BackupAction.BackUp backUp && backUp.stack().equals(stack));
   }

@@ -10,7 +10,7 @@ import org.personalcontainers.core.api.storage.BackupStatus;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.Schedule;
 import org.personalcontainers.core.spec.StackName;
@@ -104,7 +104,7 @@ public record BackupScheduler(ApiContext context) {
         && state
             .ledger()
             .operations()
-            .latestLike(new OperationTask.Backup(action))
+            .latestLike(new WorkloadTask.Backup(action))
             .filter(it -> it.state() == Operation.State.CANCELED)
             .isEmpty();
   }

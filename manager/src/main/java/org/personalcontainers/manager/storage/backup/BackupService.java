@@ -36,7 +36,7 @@ import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BackupSpec;
@@ -287,7 +287,7 @@ public record BackupService(ApiContext context) {
           .access(state.spec())
           .filter(old -> old.repository().equals(access.repository()))
           .isEmpty()) {
-        if (!state.ledger().operations().running(OperationTask.Backup.class).isEmpty()) {
+        if (!state.ledger().operations().running(WorkloadTask.Backup.class).isEmpty()) {
           throw ApiException.conflict(
               "an operation is using the old repository",
               "wait for it, or cancel it; see: pcctl operation ls");
@@ -344,7 +344,7 @@ public record BackupService(ApiContext context) {
     context.lastPass();
     RepositoryAccess old = RepositoryClient.access(context);
     if (context.state().spec().isPaused()
-        || !context.state().ledger().operations().running(OperationTask.Backup.class).isEmpty()) {
+        || !context.state().ledger().operations().running(WorkloadTask.Backup.class).isEmpty()) {
       throw ApiException.conflict(
           "an operation or the original of this cluster may be using the repository",
           "wait for the operations, or resume the cluster; see: pcctl cluster status");
@@ -443,7 +443,7 @@ public record BackupService(ApiContext context) {
     ClusterState next = state;
     for (BackupAction action : actions) {
       if (queued(next.ledger(), action).isEmpty()) {
-        next = next.withStarted(new OperationTask.Backup(action), actor, now);
+        next = next.withStarted(new WorkloadTask.Backup(action), actor, now);
       }
     }
     return next;
@@ -451,7 +451,7 @@ public record BackupService(ApiContext context) {
 
   private static Optional<Operation> queued(Ledger ledger, BackupAction action) {
     return ledger.operations().running().stream()
-        .filter(it -> it.task().equals(new OperationTask.Backup(action)))
+        .filter(it -> it.task().equals(new WorkloadTask.Backup(action)))
         .findFirst();
   }
 

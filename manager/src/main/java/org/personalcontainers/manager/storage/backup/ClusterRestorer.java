@@ -19,8 +19,8 @@ import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.BackupAction;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NetworkName;
@@ -175,7 +175,7 @@ public record ClusterRestorer(ApiContext context) {
       List<String> warnings) {
     ClusterState state = context.state();
     Operations operations = state.ledger().operations();
-    if (!operations.running(OperationTask.Backup.class).isEmpty()) {
+    if (!operations.running(WorkloadTask.Backup.class).isEmpty()) {
       throw ApiException.conflict(
           "a restore is still running", "to see its operations, run: pcctl operation ls");
     }
@@ -183,7 +183,7 @@ public record ClusterRestorer(ApiContext context) {
     boolean filesFailed =
         operations.unfinished().stream()
             .anyMatch(it ->
-                it.task() instanceof OperationTask.Backup(BackupAction.Restore files, _)
+                it.task() instanceof WorkloadTask.Backup(BackupAction.Restore files, _)
                     && files.stack().isEmpty());
     // Once services have started, the shared files can be newer than the backup.
     if (!state.spec().isPaused() || filesFailed || state.stacks().isEmpty()) {

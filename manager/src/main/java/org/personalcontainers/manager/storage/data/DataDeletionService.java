@@ -12,9 +12,9 @@ import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.DataTask.DeleteData;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.DeleteData;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -103,7 +103,7 @@ public record DataDeletionService(ApiContext context) {
               }
             }
           }
-          return new DeleteData(stack, copies, via, OperationTask.DataTask.Phase.PREPARING);
+          return new DeleteData(stack, copies, via, DataTask.Phase.PREPARING);
         });
   }
 

@@ -7,7 +7,9 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.VolumeLocation;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -30,29 +32,27 @@ import org.personalcontainers.manager.workload.stack.VolumePins;
  * documents, which the planner cannot write. The operation ends in the same commit, so the next
  * leader can repeat an attempt.
  */
-public record DataOperationHandler(ApiContext context)
-    implements OperationHandler<OperationTask.DataTask> {
+public record DataOperationHandler(ApiContext context) implements OperationHandler<DataTask> {
   @Override
-  public Class<OperationTask.DataTask> type() {
-    return OperationTask.DataTask.class;
+  public Class<DataTask> type() {
+    return DataTask.class;
   }
 
   @Override
-  public Wait advance(RunningOperation running, OperationTask.DataTask task)
-      throws InterruptedException {
-    if (task.phase() == OperationTask.DataTask.Phase.COMMITTING) {
+  public Wait advance(RunningOperation running, DataTask task) throws InterruptedException {
+    if (task.phase() == DataTask.Phase.COMMITTING) {
       running.commit(state -> commit(state, running.operation(), task));
     }
     return Wait.WORK;
   }
 
   /** Runs on the reconciler thread, and therefore must not throw. */
-  private Proposal commit(ClusterState state, Operation operation, OperationTask.DataTask task) {
+  private Proposal commit(ClusterState state, Operation operation, DataTask task) {
     try {
       return switch (task) {
-        case OperationTask.MoveData move -> switchStack(state, operation, move);
-        case OperationTask.ResolveCopies resolution -> resolved(state, operation, resolution);
-        case OperationTask.DeleteData deletion ->
+        case DataTask.MoveData move -> switchStack(state, operation, move);
+        case DataTask.ResolveCopies resolution -> resolved(state, operation, resolution);
+        case DataTask.DeleteData deletion ->
             new Proposal.Accepted(
                 finish(state, operation, Operation.State.SUCCEEDED, "the data was deleted"),
                 forget(deletion));
@@ -63,8 +63,7 @@ public record DataOperationHandler(ApiContext context)
     }
   }
 
-  private Proposal resolved(
-      ClusterState state, Operation operation, OperationTask.ResolveCopies task) {
+  private Proposal resolved(ClusterState state, Operation operation, DataTask.ResolveCopies task) {
     String message =
         state.ledger().blockStoreBricks().stream()
             .map(brick -> brick.node() + ":" + task.saveDirectory(brick))
@@ -79,8 +78,7 @@ public record DataOperationHandler(ApiContext context)
         VerificationRecord.DOCUMENT.write(documents, record).stream().toList());
   }
 
-  private Proposal switchStack(
-      ClusterState state, Operation operation, OperationTask.MoveData move) {
+  private Proposal switchStack(ClusterState state, Operation operation, DataTask.MoveData move) {
     VolumeLocation location =
         switch (move.target()) {
           case DataLocation.Block _ -> VolumeLocation.BLOCK;
@@ -109,14 +107,14 @@ public record DataOperationHandler(ApiContext context)
         && move.target() instanceof DataLocation.Block(BlockVolumeName volume)
         && next.stacks().get(move.stack()) instanceof DesiredStack.Running) {
       OperationTask attach =
-          new OperationTask.MoveBlockVolume(move.stack(), volume, move.node().get());
+          new BlockVolumeTask.MoveBlockVolume(move.stack(), volume, move.node().get());
       next = next.withStarted(attach, operation.requestedBy(), context.clock().instant());
     }
     return new Proposal.Accepted(next, change.proposal().writes());
   }
 
   /** The record of a moved volume stays when its former copy is deleted. */
-  private List<DocumentWrite> forget(OperationTask.DeleteData deletion) {
+  private List<DocumentWrite> forget(DataTask.DeleteData deletion) {
     VolumePins pins = new VolumePins(context.cluster().documents());
     return pins.forget(
         pins.entries().stream()

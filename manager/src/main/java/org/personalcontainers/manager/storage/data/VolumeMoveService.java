@@ -13,10 +13,12 @@ import org.personalcontainers.core.compose.VolumeLocation;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.ledger.VolumeRecord;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.DataTask.MoveData.Copy;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.MoveData.Copy;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -98,7 +100,7 @@ public record VolumeMoveService(ApiContext context) {
                 + NameListFormatter.format(claim.group().services()),
             "choose another node; to list them, run: pcctl node ls");
       }
-      OperationTask task = new OperationTask.MoveBlockVolume(claim.stack(), volume, node);
+      OperationTask task = new BlockVolumeTask.MoveBlockVolume(claim.stack(), volume, node);
       return new VolumeMove(
           new OperationService(context).start(request, task),
           claim.stack(),
@@ -144,13 +146,13 @@ public record VolumeMoveService(ApiContext context) {
               .limitBytes()
               .orElse(BlockVolumeGroup.DEFAULT_LIMIT_BYTES);
       OperationTask task =
-          new OperationTask.MoveData(
+          new DataTask.MoveData(
               use.stack(),
               use.mount().volume(),
               copies,
               limit,
               node.filter(_ -> kind == StorageKind.BLOCK),
-              OperationTask.DataTask.Phase.PREPARING);
+              DataTask.Phase.PREPARING);
       copies.forEach(copy -> check(data.state(), copy));
       if (kind == StorageKind.BLOCK) {
         addBlockStore();
@@ -240,7 +242,7 @@ public record VolumeMoveService(ApiContext context) {
             "to create one, see: pcctl volume replicate --help");
       }
       if (!new StackData(state, data.repository()).users(copy.to()).isEmpty()
-          || state.ledger().operations().running(OperationTask.DeleteData.class).stream()
+          || state.ledger().operations().running(DataTask.DeleteData.class).stream()
               .flatMap(task -> task.locations().stream())
               .anyMatch(deleted -> StackData.overlap(deleted, copy.to()))) {
         throw refuse(

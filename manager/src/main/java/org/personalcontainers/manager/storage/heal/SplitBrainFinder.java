@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.storage.SplitBrainList;
 import org.personalcontainers.core.api.storage.SplitBrainList.Conflict;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.BrickFileReport.ChangeType;
 import org.personalcontainers.core.status.BrickFileReport.Copy;
 import org.personalcontainers.core.status.BrickFileReport.FileType;
-import org.personalcontainers.core.status.Gfid;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.Gfid;
 
 /**
  * Finds the files in split-brain by comparing the bricks' reports. Gluster's own list cannot be

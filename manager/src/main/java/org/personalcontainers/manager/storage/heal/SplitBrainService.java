@@ -22,9 +22,9 @@ import org.personalcontainers.core.api.storage.SplitBrainList.Version;
 import org.personalcontainers.core.api.storage.SplitBrainResolution;
 import org.personalcontainers.core.api.storage.SplitBrainResolution.SaveDirectory;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SplitBrainChoice;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
@@ -32,8 +32,9 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickFileReport;
 import org.personalcontainers.core.status.BrickFileReport.Attributes;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.manager.control.operation.OperationService;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -92,7 +93,7 @@ public record SplitBrainService(ApiContext context) {
     }
     String saveAs = SAVE_NAME.format(context.clock().instant());
     List<SaveDirectory> savedIn = saveDirectories(inspection.reports(), bytesToSave, saveAs);
-    OperationTask task = new OperationTask.ResolveSplitBrain(volume, saveAs, choices);
+    OperationTask task = new VolumeTask.ResolveSplitBrain(volume, saveAs, choices);
     return new SplitBrainResolution(
         kept,
         savedIn,

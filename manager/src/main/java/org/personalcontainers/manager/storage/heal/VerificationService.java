@@ -6,14 +6,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.api.storage.CopyDifference;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.Ledger;
+import org.personalcontainers.core.operation.BlockVolumeTask;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.OperationScope;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.operation.OperationService;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -48,7 +49,7 @@ public record VerificationService(ApiContext context) {
           "the cluster has no block volumes", "to list volumes, run: pcctl volume ls");
     }
     new VolumeHealService(context).observeOnline(BlockVolumeName.STORE);
-    return new OperationService(context).start(request, new OperationTask.VerifyCopies(volumes));
+    return new OperationService(context).start(request, new BlockVolumeTask.VerifyCopies(volumes));
   }
 
   private BlockVolumeName require(BlockVolumeName volume) {
@@ -91,13 +92,8 @@ public record VerificationService(ApiContext context) {
             request,
             state -> {
               OperationService.checkNoConflict(state, new OperationScope.OfCopies());
-              return new OperationTask.ResolveCopies(
-                  stack,
-                  volume,
-                  difference.shards(),
-                  kept,
-                  saveAs,
-                  OperationTask.DataTask.Phase.PREPARING);
+              return new DataTask.ResolveCopies(
+                  stack, volume, difference.shards(), kept, saveAs, DataTask.Phase.PREPARING);
             });
   }
 }

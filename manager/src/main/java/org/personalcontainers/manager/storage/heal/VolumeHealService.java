@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.control.OperationList;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.VolumeRecord;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
-import org.personalcontainers.core.status.PeerId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.manager.control.operation.OperationService;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -25,7 +25,7 @@ public record VolumeHealService(ApiContext context) {
   public OperationList.Item heal(RequestContext request, VolumeName volume, boolean full)
       throws InterruptedException {
     observeOnline(volume);
-    return new OperationService(context).start(request, new OperationTask.HealFiles(volume, full));
+    return new OperationService(context).start(request, new VolumeTask.HealFiles(volume, full));
   }
 
   public static void requireInSpec(PlanningInput input, VolumeName volume) {

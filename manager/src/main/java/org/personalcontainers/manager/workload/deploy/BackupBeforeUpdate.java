@@ -5,6 +5,7 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -38,7 +39,7 @@ public record BackupBeforeUpdate(ApiContext context, StackName name) {
   }
 
   OperationTask task(StackRevision revision) {
-    return new OperationTask.Backup(
+    return new WorkloadTask.Backup(
         new BackupAction.BackUp(
             Optional.of(name),
             // A later rollback with data must not return to the version that this one leaves.

@@ -11,7 +11,7 @@ import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.RequestContext;
@@ -38,7 +38,7 @@ record DeploymentPlan(
     DesiredStack.Running desired,
     List<DeployStackResult.Service> services,
     boolean isUnchanged,
-    List<OperationTask.PullImages.Pull> pulls,
+    List<WorkloadTask.PullImages.Pull> pulls,
     ImageVolumeCheck volumes,
     List<String> warnings,
     String diff) {
@@ -70,7 +70,7 @@ record DeploymentPlan(
       warnings.add("service " + scale.describe() + "; this deployment replaces that change");
     }
     ImageVolumeCheck volumes = ImageVolumeCheck.of(context, name, deployed.filter(_ -> !same));
-    List<OperationTask.PullImages.Pull> pulls =
+    List<WorkloadTask.PullImages.Pull> pulls =
         same || lookup.running().isEmpty()
             ? List.of()
             : new RequiredPulls(context, name, revision).find(request.isDryRun());

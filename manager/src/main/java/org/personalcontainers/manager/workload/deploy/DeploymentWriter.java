@@ -16,6 +16,7 @@ import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
@@ -69,7 +70,7 @@ public record DeploymentWriter(ApiContext context, StackName name, StackStateLoo
     Optional<OperationTask> first =
         pulls
             ? Optional.of(
-                new OperationTask.PullImages(name, plan.pulls(), backsUp, Optional.empty()))
+                new WorkloadTask.PullImages(name, plan.pulls(), backsUp, Optional.empty()))
             : Optional.of(backup.task(plan.revision())).filter(_ -> backsUp);
     plan.volumes().saveData(plan.revision());
     Optional<OperationId> operation = commit(plan.revision(), plan.desired(), first, apiRequest);

@@ -7,9 +7,9 @@ import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.operation.BlockVolumeTask;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -31,7 +31,7 @@ import org.personalcontainers.manager.control.request.RequestContext;
 
 /** Attaches and enlarges a block volume for a client that copies files. */
 public record VolumePreparation(ApiContext context)
-    implements OperationHandler<OperationTask.PrepareVolume> {
+    implements OperationHandler<BlockVolumeTask.PrepareVolume> {
   /** The usage that an agent reports can be this much too low. */
   private static final int USAGE_STEP_PERCENT = 5;
 
@@ -64,7 +64,7 @@ public record VolumePreparation(ApiContext context)
             : requiredSize(volume, group, holder.orElseThrow(), device.get(), space);
     boolean isStopped = context.state().stacks().get(stack) instanceof DesiredStack.Stopped;
     if (!request.isDryRun() && (size > 0 || isStopped)) {
-      renew(request, new OperationTask.PrepareVolume(stack, volume, group, size, 0));
+      renew(request, new BlockVolumeTask.PrepareVolume(stack, volume, group, size, 0));
     }
     if (device.isPresent() && size == 0) {
       return new FileTransfers.Readiness(Optional.empty());
@@ -116,7 +116,7 @@ public record VolumePreparation(ApiContext context)
             .map(DirectorySpace::freeBytes)
             .orElse(Long.MAX_VALUE);
     boolean isGrowing =
-        context.state().ledger().operations().running(OperationTask.PrepareVolume.class).stream()
+        context.state().ledger().operations().running(BlockVolumeTask.PrepareVolume.class).stream()
             .anyMatch(task -> task.name().equals(volume) && task.sizeBytes() >= wanted);
     if (!isGrowing && DataUsage.growthBytes(size, wanted) > free) {
       throw ApiException.conflict(
@@ -128,12 +128,12 @@ public record VolumePreparation(ApiContext context)
   }
 
   /** The volumes of one stack do not exclude each other. */
-  private void renew(RequestContext request, OperationTask.PrepareVolume task)
+  private void renew(RequestContext request, BlockVolumeTask.PrepareVolume task)
       throws InterruptedException {
     context.change(state -> {
       Operations operations = state.ledger().operations();
       for (Operation operation : operations.running()) {
-        if (operation.task() instanceof OperationTask.PrepareVolume own
+        if (operation.task() instanceof BlockVolumeTask.PrepareVolume own
             && own.stack().equals(task.stack())
             && own.name().equals(task.name())) {
           Operation renewed = operation.withTask(own.renewed(task.sizeBytes()));
@@ -142,7 +142,7 @@ public record VolumePreparation(ApiContext context)
       }
       if (operations
           .conflictWith(task.scope())
-          .filter(other -> other.task() instanceof OperationTask.PrepareVolume)
+          .filter(other -> other.task() instanceof BlockVolumeTask.PrepareVolume)
           .isEmpty()) {
         OperationService.checkNoConflict(state, task.scope());
       }
@@ -152,12 +152,12 @@ public record VolumePreparation(ApiContext context)
   }
 
   @Override
-  public Class<OperationTask.PrepareVolume> type() {
-    return OperationTask.PrepareVolume.class;
+  public Class<BlockVolumeTask.PrepareVolume> type() {
+    return BlockVolumeTask.PrepareVolume.class;
   }
 
   @Override
-  public Wait advance(RunningOperation running, OperationTask.PrepareVolume task)
+  public Wait advance(RunningOperation running, BlockVolumeTask.PrepareVolume task)
       throws InterruptedException {
     if (running.elapsed().compareTo(FileTransfers.HOLD_TIME) > 0) {
       running.finish(Operation.State.SUCCEEDED, "no client uses the volume anymore");

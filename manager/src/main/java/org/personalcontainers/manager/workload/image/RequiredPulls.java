@@ -19,7 +19,7 @@ import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.image.ImageDetails;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryResponse;
-import org.personalcontainers.core.operation.OperationTask.PullImages;
+import org.personalcontainers.core.operation.WorkloadTask.PullImages;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;

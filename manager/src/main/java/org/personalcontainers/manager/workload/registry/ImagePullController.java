@@ -15,7 +15,7 @@ import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.StandbyImages;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
@@ -108,8 +108,8 @@ public final class ImagePullController {
     Set<ImageReference> pulled = new LinkedHashSet<>(imported);
     SortedMap<String, String> awaited = new TreeMap<>();
     for (Operation operation : input.ledger().operations().running()) {
-      if (operation.task() instanceof OperationTask.PullImages task) {
-        for (OperationTask.PullImages.Pull pull : task.pulls()) {
+      if (operation.task() instanceof WorkloadTask.PullImages task) {
+        for (WorkloadTask.PullImages.Pull pull : task.pulls()) {
           if (pull.nodes().stream()
               .anyMatch(node -> input.member(node).equals(Optional.of(member)))) {
             pulled.add(pull.image());

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask.PullImages;
+import org.personalcontainers.core.operation.WorkloadTask.PullImages;
 import org.personalcontainers.core.status.StandbyStatus.ImageState;
 import org.personalcontainers.manager.control.operation.OperationHandler;
 import org.personalcontainers.manager.control.operation.RunningOperation;

@@ -16,9 +16,10 @@ import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.operation.DataLocation;
+import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.StackName;
@@ -93,9 +94,9 @@ public record StackData(ClusterState state, StackRepository repository) {
   public List<StackName> users(DataLocation data) {
     return Stream.concat(
             uses().stream().filter(use -> reaches(use.mount(), data)).map(Use::stack),
-            state.ledger().operations().running(OperationTask.MoveData.class).stream()
+            state.ledger().operations().running(DataTask.MoveData.class).stream()
                 .filter(move -> move.locations().stream().anyMatch(it -> overlap(it, data)))
-                .map(OperationTask.MoveData::stack))
+                .map(DataTask.MoveData::stack))
         .distinct()
         .toList();
   }
@@ -106,13 +107,13 @@ public record StackData(ClusterState state, StackRepository repository) {
       boolean isOwn = operation.task().scope().equals(new OperationScope.OfStack(stack));
       boolean conflicts =
           switch (operation.task()) {
-            case OperationTask.DataTask task ->
+            case DataTask task ->
                 isOwn
                     || NamedVolumes.mounts(rendered, stack).stream()
                         .anyMatch(
                             mount -> task.locations().stream().anyMatch(it -> reaches(mount, it)));
-            case OperationTask.Backup task -> isOwn && task.changesStack();
-            case OperationTask.PullImages _ -> isOwn;
+            case WorkloadTask.Backup task -> isOwn && task.changesStack();
+            case WorkloadTask.PullImages _ -> isOwn;
             default -> false;
           };
       if (conflicts) {

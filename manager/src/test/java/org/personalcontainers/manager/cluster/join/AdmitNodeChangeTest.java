@@ -15,13 +15,14 @@ import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.LedgerWriter;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.volume.VolumeId;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.CommitResult;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
@@ -78,7 +79,7 @@ class AdmitNodeChangeTest extends AdmissionFixture {
               .ledger();
     }
     OperationTask task =
-        new OperationTask.RecoverCluster(
+        new ClusterTask.RecoverCluster(
             List.of(new NodeName("pi1")), new TreeSet<>(Set.of(new NodeName("pi2"))));
     Ledger recovered = ledger.with(Operations.NONE.withStarted(task, "ann", 1));
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.TaskDistribution;
@@ -40,9 +41,7 @@ class RebalancerTest {
   }
 
   private static int moves(List<OperationTask> tasks) {
-    return tasks.stream()
-        .mapToInt(task -> ((OperationTask.Rebalance) task).services().size())
-        .sum();
+    return tasks.stream().mapToInt(task -> ((WorkloadTask.Rebalance) task).services().size()).sum();
   }
 
   @ParameterizedTest

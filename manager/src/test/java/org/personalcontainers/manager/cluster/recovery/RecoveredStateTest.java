@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
-import org.personalcontainers.core.operation.OperationTask;
+import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
@@ -77,7 +77,7 @@ class RecoveredStateTest {
     assertEquals(
         List.of("b".repeat(16), "c".repeat(16)), RevocationList.of(documents.all()).keys());
     assertEquals(
-        new OperationTask.RecoverCluster(List.of(PI1), new TreeSet<>(List.of(PI2, PI3))),
+        new ClusterTask.RecoverCluster(List.of(PI1), new TreeSet<>(List.of(PI2, PI3))),
         state.ledger().operations().running().getFirst().task());
     String yaml = new SpecHistory(documents.all()).yaml(state);
     assertTrue(yaml.startsWith("# The cluster in the attic."), yaml);

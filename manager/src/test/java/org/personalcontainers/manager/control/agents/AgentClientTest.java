@@ -16,11 +16,11 @@ import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 import org.personalcontainers.manager.control.reconciler.ObserveResult;
 import org.personalcontainers.transport.http.BoundedHttpClient;
@@ -68,7 +68,7 @@ class AgentClientTest {
 
   private StepResult dispatch(SortedSet<VolumeName> volumes) throws IOException {
     Path socket = directory.resolve("agent.sock");
-    NodeStep step = new StorageStep.ResetPeer(new NodeName("pi1"), new PeerId("one"), volumes);
+    NodeStep step = new GlusterdStep.ResetPeer(new NodeName("pi1"), new PeerId("one"), volumes);
     try (BoundedHttpServer _ =
             BoundedHttpServer.unix(
                 socket,

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.status.BrickId;
 import org.personalcontainers.core.status.DirtyShards;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.state.BlockVolumeFixture;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 

@@ -35,6 +35,7 @@ import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
@@ -311,8 +312,8 @@ final class HttpAgentGatewayTest {
     return Optional.ofNullable(FreshNodes.spec(3).nodes().get(node)).orElseThrow().address();
   }
 
-  private SwarmStep.JoinSwarm join() {
-    return new SwarmStep.JoinSwarm(
+  private DaemonStep.JoinSwarm join() {
+    return new DaemonStep.JoinSwarm(
         PI1, address(PI1), new SwarmId("s1"), SwarmRole.WORKER, PI2, address(PI2));
   }
 

@@ -21,7 +21,8 @@ import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.MountStep;
+import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 import org.personalcontainers.manager.control.preview.ValidatingPlanner;
@@ -76,7 +77,7 @@ class VolumeAccessTest {
 
   private static boolean plansMount(PlanningInput input) {
     return ValidatingPlanner.planAndValidate(input).steps().stream()
-        .anyMatch(StorageStep.MountVolume.class::isInstance);
+        .anyMatch(MountStep.MountVolume.class::isInstance);
   }
 
   @Test
@@ -130,8 +131,8 @@ class VolumeAccessTest {
     List<String> allowed =
         ValidatingPlanner.previewAndValidate(leaderless).passes().stream()
             .flatMap(pass -> pass.steps().stream())
-            .filter(StorageStep.CreateVolume.class::isInstance)
-            .map(step -> ((StorageStep.CreateVolume) step).options().getOrDefault(AUTH_ALLOW, "*"))
+            .filter(VolumeStep.CreateVolume.class::isInstance)
+            .map(step -> ((VolumeStep.CreateVolume) step).options().getOrDefault(AUTH_ALLOW, "*"))
             .toList();
     assertEquals(List.of("192.168.1.11,192.168.1.12,192.168.1.14,127.0.0.1"), allowed);
   }

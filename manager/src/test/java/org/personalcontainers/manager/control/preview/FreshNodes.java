@@ -25,8 +25,8 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmMembership;
+import org.personalcontainers.core.volume.PeerId;
 
 /** Creates nodes on which Docker and Gluster are installed but not configured. */
 public final class FreshNodes {

@@ -20,10 +20,10 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
+import org.personalcontainers.core.operation.MaintenanceTask.MaintainNodes;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.operation.OperationTask.MaintainNodes;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck.Result;
@@ -39,8 +39,8 @@ import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.manager.control.planner.Planner;
 
 class NodeLossSafetyTest {
@@ -134,7 +134,7 @@ class NodeLossSafetyTest {
   /** Plans a job on pi2 for an operation that uses all nodes. */
   private static Plan planJob(PlanningInput base, BackgroundJob job) {
     Operations operations =
-        Operations.NONE.withStarted(new OperationTask.HealFiles(DOCKER, false), "anna", 1);
+        Operations.NONE.withStarted(new VolumeTask.HealFiles(DOCKER, false), "anna", 1);
     PlanningInput input =
         new PlanningInput(base.spec(), base.observations(), base.ledger().with(operations));
     PlanBuilder builder = new PlanBuilder(input);

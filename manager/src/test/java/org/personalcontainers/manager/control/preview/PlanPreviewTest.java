@@ -14,8 +14,8 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.NodeStatus;
-import org.personalcontainers.core.status.PeerId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.volume.PeerId;
 
 class PlanPreviewTest {
   @ParameterizedTest

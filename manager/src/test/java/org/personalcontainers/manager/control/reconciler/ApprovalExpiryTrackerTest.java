@@ -11,20 +11,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.ledger.ApprovalId;
-import org.personalcontainers.core.ledger.BrickLocation;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.BrickId;
-import org.personalcontainers.core.status.PeerId;
-import org.personalcontainers.core.status.VolumeId;
+import org.personalcontainers.core.step.BrickStep;
+import org.personalcontainers.core.step.BrickStep.ReplaceBrick.Loss;
+import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
-import org.personalcontainers.core.step.StorageStep.ReplaceBrick.Loss;
+import org.personalcontainers.core.volume.BrickId;
+import org.personalcontainers.core.volume.BrickLocation;
+import org.personalcontainers.core.volume.PeerId;
+import org.personalcontainers.core.volume.VolumeId;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 
 /** Tests the expiry and consumption of approvals. */
@@ -33,14 +34,14 @@ final class ApprovalExpiryTrackerTest {
   private static final String EXPIRED = "expired: " + APPROVAL;
   private static final PeerId LOST = new PeerId("lost");
   private static final Step RESTORE =
-      new StorageStep.RestorePeer(ReconcilerFixture.PI2, new PeerId("peer-pi2"), LOST);
+      new GlusterdStep.RestorePeer(ReconcilerFixture.PI2, new PeerId("peer-pi2"), LOST);
   private static final ApprovalId RESTORE_APPROVAL = ApprovalIds.idFor(RESTORE, 1);
 
   private final ReconcilerFixture fixture = new ReconcilerFixture();
   private final ManualReconcilerClock clock = fixture.clock;
 
-  private static final StorageStep.ReplaceBrick REPLACE_BRICK =
-      new StorageStep.ReplaceBrick(
+  private static final BrickStep.ReplaceBrick REPLACE_BRICK =
+      new BrickStep.ReplaceBrick(
           ReconcilerFixture.PI2,
           new VolumeName("data"),
           new VolumeId("v"),

@@ -10,9 +10,9 @@ import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
 
 /** Tests a faulty planner that produces an invalid step in every pass. */
@@ -42,7 +42,7 @@ class InvalidStepsTest {
   @Test
   void dispatchesNothingWhenViolationNamesNoStep() {
     Step demotion =
-        new SwarmStep.DemoteNode(
+        new MemberStep.DemoteNode(
             ReconcilerFixture.PI1, new SwarmNodeId("member-pi3"), ReconcilerFixture.PI3, 1);
     assertEquals(List.of(), dispatched(ReconcilerFixture.HOSTS, demotion));
     assertEquals(List.of("planned", "invalid plan: EVEN_MANAGERS"), fixture.events);

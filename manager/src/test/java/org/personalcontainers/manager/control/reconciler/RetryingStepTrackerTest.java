@@ -15,19 +15,19 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.api.ApiFixture;
 
 class RetryingStepTrackerTest {
   private static final NodeName PI3 = new NodeName("pi3");
   private static final NodeStep STEP = new HostStep.ConfigureGlusterd(PI3);
   private static final NodeStep JOIN = join("pi1", 11);
-  private static final NodeStep ABANDON = new SwarmStep.AbandonJoin(PI3);
+  private static final NodeStep ABANDON = new DaemonStep.AbandonJoin(PI3);
   private static final StepResult.Retry STILL_STARTING = new StepResult.Retry("still starting");
   private static final StepResult.Retry CANNOT_CONNECT =
       new StepResult.Retry("cannot connect to pi1");
@@ -39,7 +39,7 @@ class RetryingStepTrackerTest {
   private long now = 5_000;
 
   private static NodeStep join(String via, int lastOctet) {
-    return new SwarmStep.JoinSwarm(
+    return new DaemonStep.JoinSwarm(
         PI3,
         new IpAddress("192.168.1.13"),
         new SwarmId("swarm-7f3"),

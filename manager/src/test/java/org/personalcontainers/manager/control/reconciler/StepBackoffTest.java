@@ -12,18 +12,18 @@ import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.core.status.VolumeId;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.volume.VolumeId;
 
 class StepBackoffTest {
   private static final NodeStep STEP = new HostStep.ConfigureGlusterd(new NodeName("pi1"));
 
   private static final Step HEAL =
-      new StorageStep.HealVolume(
+      new VolumeStep.HealVolume(
           new NodeName("pi1"),
           new VolumeName("docker"),
           new VolumeId("b96abf46-f062-4d7c-a8aa-f6d3dd49c6ee"));

@@ -20,11 +20,11 @@ import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
-import org.personalcontainers.core.status.MountStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StandbyStatus;
+import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 
 /** A cluster of pi1, pi2 and pi3 whose stack uses one block volume, which pi2 holds. */

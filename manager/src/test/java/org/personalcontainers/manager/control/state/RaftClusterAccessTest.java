@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.Fence;
@@ -139,7 +140,7 @@ class RaftClusterAccessTest {
 
   /** The planner ends this operation at once, because the volume does not exist. */
   private static ClusterState withOperation(ClusterState state) {
-    OperationTask task = new OperationTask.DeleteVolume(new VolumeName("media"));
+    OperationTask task = new VolumeTask.DeleteVolume(new VolumeName("media"));
     return state.with(state.ledger().with(Operations.NONE.withStarted(task, "alice", 2)));
   }
 

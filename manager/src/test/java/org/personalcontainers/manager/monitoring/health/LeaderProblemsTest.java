@@ -18,11 +18,11 @@ import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
-import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.monitoring.status.LeaderProblems.ManagerProblem;
 
 /** Tests the status and the findings for managers and steps that make no progress. */
@@ -30,7 +30,7 @@ class LeaderProblemsTest {
   private static final NodeName PI1 = HealthInputs.PI1;
   private static final NodeName PI2 = HealthInputs.PI2;
   private static final NodeStep INIT =
-      new SwarmStep.InitSwarm(PI1, new IpAddress("192.168.1.11"), Subnet.parse("10.0.0.0/8"));
+      new DaemonStep.InitSwarm(PI1, new IpAddress("192.168.1.11"), Subnet.parse("10.0.0.0/8"));
   private static final NodeStep OTHER = new HostStep.ConfigureGlusterd(PI1);
 
   private final HealthInputs inputs = HealthInputs.healthy();
@@ -84,7 +84,7 @@ class LeaderProblemsTest {
     inputs.cluster().markDelayed(INIT, new StepResult.Retry("still-starting"));
     NodeStatus status = inputs.build().cluster().status(PI1).orElseThrow();
     List<AgentJob> jobs =
-        Stream.of(INIT, new SwarmStep.AbandonJoin(PI1), OTHER)
+        Stream.of(INIT, new DaemonStep.AbandonJoin(PI1), OTHER)
             .map(step -> new AgentJob(step, new Fence(1, 1, 1), Duration.ZERO))
             .toList();
     inputs.cluster().observe(PI1, new Observation.Reachable(status, jobs));

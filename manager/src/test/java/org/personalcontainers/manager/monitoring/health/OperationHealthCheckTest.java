@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 
@@ -25,7 +25,7 @@ class OperationHealthCheckTest {
               state
                   .ledger()
                   .operations()
-                  .withStarted(new OperationTask.DeleteVolume(new VolumeName("media")), "alice", 1);
+                  .withStarted(new VolumeTask.DeleteVolume(new VolumeName("media")), "alice", 1);
           Operation failed =
               started
                   .all()

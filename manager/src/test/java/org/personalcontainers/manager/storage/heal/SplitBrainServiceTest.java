@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.api.storage.SplitBrainResolution;
 import org.personalcontainers.core.api.storage.SplitBrainResolution.Keep;
-import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.SplitBrainChoice;
+import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeName;
@@ -32,8 +32,8 @@ import org.personalcontainers.core.status.BrickFileReport.ChangeType;
 import org.personalcontainers.core.status.BrickFileReport.Copy;
 import org.personalcontainers.core.status.BrickFileReport.FileType;
 import org.personalcontainers.core.status.BrickFileReport.Outdated;
-import org.personalcontainers.core.status.Gfid;
-import org.personalcontainers.core.status.VolumeFilePath;
+import org.personalcontainers.core.volume.Gfid;
+import org.personalcontainers.core.volume.VolumeFilePath;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.control.request.ApiException;
@@ -179,7 +179,7 @@ class SplitBrainServiceTest {
                 gfid("/dir".hashCode()),
                 true,
                 new NodeName("pi2"))),
-        ((OperationTask.ResolveSplitBrain)
+        ((VolumeTask.ResolveSplitBrain)
                 api.context().state().ledger().operations().all().getFirst().task())
             .files());
   }

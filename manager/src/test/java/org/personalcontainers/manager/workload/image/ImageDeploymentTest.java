@@ -37,7 +37,7 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.operation.OperationTask.PullImages;
+import org.personalcontainers.core.operation.WorkloadTask.PullImages;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.AnonymousVolumes;

@@ -1,12 +1,10 @@
-package org.personalcontainers.core.ledger;
+package org.personalcontainers.core.volume;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.status.BrickId;
-import org.personalcontainers.core.status.VolumeId;
 
 /**
  * The location of an existing or planned brick. Brick numbers are never reused, so leftovers from a

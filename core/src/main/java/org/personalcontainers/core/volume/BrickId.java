@@ -1,4 +1,4 @@
-package org.personalcontainers.core.status;
+package org.personalcontainers.core.volume;
 
 import org.personalcontainers.core.spec.StringValue;
 

@@ -1,4 +1,4 @@
-package org.personalcontainers.core.status;
+package org.personalcontainers.core.volume;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package org.personalcontainers.core.status;
+package org.personalcontainers.core.volume;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
