@@ -65,9 +65,7 @@ public final class Main {
   static void notifyReady(CommandRunner runner) {
     boolean notified = false;
     for (int attempt = 0; attempt < NOTIFY_ATTEMPTS && !notified; attempt++) {
-      CommandRunner.Result result =
-          runner.run(NOTIFY_TIMEOUT, List.of("systemd-notify", "--ready"));
-      notified = result instanceof CommandRunner.Exited(int exitCode, _, _) && exitCode == 0;
+      notified = runner.run(NOTIFY_TIMEOUT, List.of("systemd-notify", "--ready")).succeeded();
     }
   }
 

@@ -98,13 +98,7 @@ final class ManagerUnit {
   private Optional<ApiError> systemctl(String subcommand, String... options) {
     List<String> argv = new ArrayList<>(List.of("systemctl", subcommand, UNIT));
     argv.addAll(List.of(options));
-    return switch (runner.run(TIMEOUT, argv)) {
-      case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
-          Optional.empty();
-      case CommandRunner.Exited(int exitCode, String output, String stderr) ->
-          Optional.of(toError(subcommand, stderr.strip()));
-      case CommandRunner.Failed failed -> Optional.of(toError(subcommand, failed.reason()));
-    };
+    return runner.run(TIMEOUT, argv).error().map(cause -> toError(subcommand, cause));
   }
 
   private ApiError toError(String subcommand, String cause) {

@@ -11,7 +11,6 @@ import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.process.CommandRunner.Exited;
 import org.personalcontainers.core.spec.HostPath;
 
 /**
@@ -61,8 +60,7 @@ public record DataDirectories(CommandRunner runner, DockerApiClient docker, Dura
                       .command(
                           "sh", "-ec", isFile ? CREATE_FILE : CREATE_DIRECTORY, path.toString()));
         };
-    if (!command.isEmpty()
-        && !(runner.run(timeout, command) instanceof Exited(int code, _, _) && code == 0)) {
+    if (!command.isEmpty() && !runner.run(timeout, command).succeeded()) {
       throw new IOException("cannot create " + location.description());
     }
   }
@@ -92,6 +90,6 @@ public record DataDirectories(CommandRunner runner, DockerApiClient docker, Dura
 
   boolean isMounted(HostPath point) {
     List<String> test = List.of("mountpoint", "--quiet", point.value());
-    return runner.run(timeout, test) instanceof Exited(int code, _, _) && code == 0;
+    return runner.run(timeout, test).succeeded();
   }
 }

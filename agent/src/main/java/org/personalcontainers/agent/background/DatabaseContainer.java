@@ -29,7 +29,6 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.SavedPart;
-import org.personalcontainers.core.process.CommandRunner;
 
 /** Loads a dump with a temporary container that is like the service's, and has no network. */
 record DatabaseContainer(
@@ -305,9 +304,10 @@ record DatabaseContainer(
   private void awaitReady(DatabaseEngine engine) throws IOException, InterruptedException {
     String name = JobFiles.name(id);
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (!(context.runner().run(Duration.ofMinutes(1), command(name, engine, "ready"))
-            instanceof CommandRunner.Exited(int code, _, _)
-        && code == 0)) {
+    while (!context
+        .runner()
+        .run(Duration.ofMinutes(1), command(name, engine, "ready"))
+        .succeeded()) {
       if (!inspect("container", name).at("/State/Running").asBoolean()
           || System.nanoTime() - deadline > 0) {
         throw new IOException(

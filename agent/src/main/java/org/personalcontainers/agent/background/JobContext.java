@@ -20,13 +20,6 @@ public interface JobContext {
 
   /** Runs a command without a practical time limit, and returns its output. Throws if it fails. */
   default String run(String... argv) throws IOException {
-    return switch (runner().run(Duration.ofDays(30), List.of(argv))) {
-      case CommandRunner.Exited exited when exited.exitCode() == 0 -> exited.stdout();
-      case CommandRunner.Exited exited ->
-          throw new IOException(
-              "%s failed with exit code %d: %s"
-                  .formatted(Sandbox.program(argv), exited.exitCode(), exited.stderr().strip()));
-      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
-    };
+    return runner().run(Duration.ofDays(30), List.of(argv)).orThrow(Sandbox.program(argv));
   }
 }

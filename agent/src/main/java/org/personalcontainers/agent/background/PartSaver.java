@@ -28,7 +28,6 @@ import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.SavedPart;
-import org.personalcontainers.core.process.CommandRunner;
 
 /** Stores one part of a backup, so that its databases are consistent. */
 final class PartSaver {
@@ -417,9 +416,8 @@ exec timeout --verbose "$1" prlimit --fsize="$2" setpriv --no-new-privs --boundi
 
   private boolean succeeds(String container, DatabaseEngine engine, String action) {
     return context
-                .runner()
-                .run(CONTAINER_TIMEOUT, DatabaseContainer.command(container, engine, action))
-            instanceof CommandRunner.Exited(int code, _, _)
-        && code == 0;
+        .runner()
+        .run(CONTAINER_TIMEOUT, DatabaseContainer.command(container, engine, action))
+        .succeeded();
   }
 }

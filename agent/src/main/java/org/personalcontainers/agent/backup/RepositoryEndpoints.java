@@ -16,7 +16,6 @@ import org.personalcontainers.core.api.storage.RepositoryListing;
 import org.personalcontainers.core.api.workload.FileListing;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.backup.RepositoryQuery;
-import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.RepositoryUrl;
 import org.personalcontainers.core.spec.ShareName;
@@ -124,9 +123,9 @@ public final class RepositoryEndpoints {
   /** Uses a process, because a NAS can hang. On a share, restic creates the directory. */
   private static boolean hasDirectory(String path) {
     String required = ShareName.containing(path).map(share -> share.path().value()).orElse(path);
-    return new ProcessCommandRunner(List.of()).run(TIMEOUT, List.of("test", "-d", required))
-            instanceof CommandRunner.Exited(int exitCode, _, _)
-        && exitCode == 0;
+    return new ProcessCommandRunner(List.of())
+        .run(TIMEOUT, List.of("test", "-d", required))
+        .succeeded();
   }
 
   private static FileListing list(Restic restic, RepositoryQuery query) throws IOException {

@@ -42,12 +42,10 @@ final class BrickFirewall {
 
   private final NodeFileSystem files;
   private final CommandRunner runner;
-  private final SystemdClient commands;
 
   BrickFirewall(NodeFileSystem files, CommandRunner runner) {
     this.files = files;
     this.runner = runner;
-    this.commands = new SystemdClient(runner);
   }
 
   /** Saves the rules for the next boot, and then loads them. */
@@ -60,7 +58,7 @@ final class BrickFirewall {
       files.write(DROP_IN, DROP_IN_TEXT);
       files.write(RULES_FILE, rules);
     }
-    commands.runChecked(TIMEOUT, List.of("nft", "-f", "-"), rules);
+    runner.runChecked(TIMEOUT, List.of("nft", "-f", "-"), rules);
   }
 
   /**
@@ -111,10 +109,11 @@ final class BrickFirewall {
   }
 
   boolean isLoaded() {
-    return runner.run(TIMEOUT, List.of("nft", "list", "chain", "inet", TABLE, "input"))
-            instanceof CommandRunner.Exited(int code, String rules, _)
-        && code == 0
-        && rules.contains("reject");
+    return runner
+        .run(TIMEOUT, List.of("nft", "list", "chain", "inet", TABLE, "input"))
+        .output()
+        .filter(rules -> rules.contains("reject"))
+        .isPresent();
   }
 
   /**
@@ -142,8 +141,8 @@ final class BrickFirewall {
                   .map(address -> " and not dst " + address)
                   .collect(Collectors.joining());
       runner.run(TIMEOUT, List.of("ss", "-HtnK", "state", "established", filter));
-      if (commands
-          .runChecked(TIMEOUT, List.of("ss", "-Htn", "state", "established", filter), "")
+      if (runner
+          .runChecked(TIMEOUT, List.of("ss", "-Htn", "state", "established", filter))
           .lines()
           .anyMatch(BrickFirewall::isRemote)) {
         return false;

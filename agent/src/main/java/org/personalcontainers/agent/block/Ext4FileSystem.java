@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -58,6 +57,6 @@ record Ext4FileSystem(NodeFileSystem files, CommandRunner runner, String device)
   }
 
   private void run(Duration timeout, String... argv) throws IOException {
-    new SystemdClient(runner).runChecked(timeout, List.of(argv), "");
+    runner.runChecked(timeout, List.of(argv));
   }
 }

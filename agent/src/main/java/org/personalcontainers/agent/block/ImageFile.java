@@ -3,7 +3,6 @@ package org.personalcontainers.agent.block;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.json.DataUsage;
@@ -139,6 +138,6 @@ record ImageFile(CommandRunner runner, String path) {
   }
 
   private String run(String... argv) throws IOException {
-    return new SystemdClient(runner).runChecked(TIMEOUT, List.of(argv), "");
+    return runner.runChecked(TIMEOUT, List.of(argv));
   }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.HostPath;
@@ -59,9 +58,7 @@ record LoopDevice(NodeFileSystem files, CommandRunner runner, String path) {
   }
 
   private boolean set(String attribute, String value) {
-    return runner.run(TIMEOUT, List.of("tee", sysfs(attribute)), value)
-            instanceof CommandRunner.Exited(int code, _, _)
-        && code == 0;
+    return runner.run(TIMEOUT, List.of("tee", sysfs(attribute)), value).succeeded();
   }
 
   /**
@@ -110,6 +107,6 @@ record LoopDevice(NodeFileSystem files, CommandRunner runner, String path) {
   }
 
   private void run(String... argv) throws IOException {
-    new SystemdClient(runner).runChecked(TIMEOUT, List.of(argv), "");
+    runner.runChecked(TIMEOUT, List.of(argv));
   }
 }

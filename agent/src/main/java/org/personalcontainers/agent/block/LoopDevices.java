@@ -89,7 +89,7 @@ public final class LoopDevices implements BlockDevices {
 
   private final NodeFileSystem files;
   private final CommandRunner runner;
-  private final SystemdClient commands;
+  private final SystemdClient systemd;
   private final ContainerStopper docker;
   private final BrickFirewall firewall;
   private final AbortedJournalDetector journals;
@@ -103,7 +103,7 @@ public final class LoopDevices implements BlockDevices {
   public LoopDevices(NodeFileSystem files, CommandRunner runner, Duration cacheTtl) {
     this.files = files;
     this.runner = runner;
-    this.commands = new SystemdClient(runner);
+    this.systemd = new SystemdClient(runner);
     this.docker = new ContainerStopper(files.resolve("/run/docker.sock"));
     this.firewall = new BrickFirewall(files, runner);
     this.journals = new AbortedJournalDetector(files, runner);
@@ -374,7 +374,7 @@ public final class LoopDevices implements BlockDevices {
   private void mount(BlockVolumeName volume, LoopRecord record) throws IOException {
     if (!files.read(DROP_IN).equals(Optional.of(DROP_IN_TEXT))) {
       files.write(DROP_IN, DROP_IN_TEXT);
-      commands.daemonReload();
+      systemd.daemonReload();
     }
     files.createPrivateDirectory(BlockVolumeName.MOUNT_ROOT.value());
     files.createDirectories(volume.mountPoint().value());
@@ -477,9 +477,7 @@ public final class LoopDevices implements BlockDevices {
     }
     try {
       if (!docker.using(volume.dockerVolume()).isEmpty()
-          || !(runner.run(TIMEOUT, List.of("umount", volume.mountPoint().value()))
-                  instanceof CommandRunner.Exited(int code, _, _)
-              && code == 0)) {
+          || !runner.run(TIMEOUT, List.of("umount", volume.mountPoint().value())).succeeded()) {
         return new DaemonResult.Rejected(
             "this node cannot resize a mounted file system, so it grows when it is attached again");
       }
@@ -542,7 +540,7 @@ public final class LoopDevices implements BlockDevices {
   }
 
   private String run(String... argv) throws IOException {
-    return commands.runChecked(TIMEOUT, List.of(argv), "");
+    return runner.runChecked(TIMEOUT, List.of(argv));
   }
 
   private interface Change {

@@ -332,13 +332,12 @@ public final class DockerEngine implements DockerDaemon {
   }
 
   private DaemonResult restartNow() {
-    return switch (runner.run(RESTART_TIMEOUT, List.of("systemctl", "restart", "docker.service"))) {
-      case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
-          new DaemonResult.Done();
-      case CommandRunner.Exited(int exitCode, String output, String stderr) ->
-          new DaemonResult.Indeterminate("systemctl restart docker failed: " + stderr);
-      case CommandRunner.Failed failed -> new DaemonResult.Indeterminate(failed.reason());
-    };
+    return runner
+        .run(RESTART_TIMEOUT, List.of("systemctl", "restart", "docker.service"))
+        .error()
+        .<DaemonResult>map(
+            cause -> new DaemonResult.Indeterminate("systemctl restart docker failed: " + cause))
+        .orElse(new DaemonResult.Done());
   }
 
   @Override

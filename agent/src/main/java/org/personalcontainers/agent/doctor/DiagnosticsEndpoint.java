@@ -125,8 +125,7 @@ public final class DiagnosticsEndpoint {
   /** Uses getent, because a lookup in the JVM is cached and has no timeout. */
   private DiagnosticResult resolveRegistry() {
     DiagnosticCheck check = DiagnosticCheck.on(node, "dns");
-    return runner.run(DNS_TIMEOUT, List.of("getent", "ahosts", REGISTRY)) instanceof Exited exited
-            && exited.exitCode() == 0
+    return runner.run(DNS_TIMEOUT, List.of("getent", "ahosts", REGISTRY)).succeeded()
         ? check.passed("The name " + REGISTRY + " resolves.")
         : check.warning(
             "The name "

@@ -174,7 +174,7 @@ public final class NftablesFirewall {
   }
 
   private void load(String rules) throws IOException {
-    systemd.runChecked(TIMEOUT, List.of("nft", "-f", "-"), rules);
+    runner.runChecked(TIMEOUT, List.of("nft", "-f", "-"), rules);
   }
 
   /**

@@ -12,7 +12,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.cert.StorageCertificates;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
@@ -60,14 +59,14 @@ public final class GlusterTlsConfigurer {
       List<String> texts, Optional<String> key, Optional<X509Certificate> certificate) {}
 
   private final NodeFileSystem files;
-  private final SystemdClient systemd;
+  private final CommandRunner runner;
   private final InstantSource clock;
   private volatile ParsedFiles parsed =
       new ParsedFiles(List.of(), Optional.empty(), Optional.empty());
 
   public GlusterTlsConfigurer(NodeFileSystem files, CommandRunner runner, InstantSource clock) {
     this.files = files;
-    this.systemd = new SystemdClient(runner);
+    this.runner = runner;
     this.clock = clock;
   }
 
@@ -173,7 +172,7 @@ public final class GlusterTlsConfigurer {
     } else {
       files.remove(SECURE_ACCESS);
     }
-    systemd.runChecked(RESTART_TIMEOUT, List.of("sh", "-c", RESTART), "");
+    runner.runChecked(RESTART_TIMEOUT, List.of("sh", "-c", RESTART));
     files.remove(RESTART_MARKER);
   }
 }

@@ -218,10 +218,6 @@ public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {
   }
 
   private void load(String rules) throws IOException {
-    switch (runner.run(NFT_TIMEOUT, List.of("nft", "-f", "-"), rules)) {
-      case CommandRunner.Exited exited when exited.exitCode() == 0 -> {}
-      case CommandRunner.Exited exited -> throw new IOException("nft: " + exited.stderr().strip());
-      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
-    }
+    runner.run(NFT_TIMEOUT, List.of("nft", "-f", "-"), rules).orThrow("nft");
   }
 }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.status.GroupId;
@@ -21,11 +20,11 @@ final class DockerGidConfigurer {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final NodeFileSystem files;
-  private final SystemdClient systemd;
+  private final CommandRunner runner;
 
   DockerGidConfigurer(NodeFileSystem files, CommandRunner runner) {
     this.files = files;
-    this.systemd = new SystemdClient(runner);
+    this.runner = runner;
   }
 
   /** An entry of /etc/group, whose fields are name, password, GID and members. */
@@ -74,22 +73,22 @@ final class DockerGidConfigurer {
           "GID " + desired + " is already used by group " + owner.get());
     }
     if (files.exists(SOCKET)) {
-      systemd.runChecked(TIMEOUT, List.of("chgrp", desired.toString(), SOCKET), "");
+      runner.runChecked(TIMEOUT, List.of("chgrp", desired.toString(), SOCKET));
     }
     if (!current.get().equals(desired)) {
       runGroupmod(desired);
     }
-    systemd.runChecked(TIMEOUT, List.of("sync", "--file-system", GROUP_FILE), "");
+    runner.runChecked(TIMEOUT, List.of("sync", "--file-system", GROUP_FILE));
     return new DaemonResult.Done();
   }
 
   /** If groupmod fails, the socket is given back to the docker group with its current GID. */
   private void runGroupmod(GroupId desired) throws IOException {
     try {
-      systemd.runChecked(TIMEOUT, List.of("groupmod", "-g", desired.toString(), NAME), "");
+      runner.runChecked(TIMEOUT, List.of("groupmod", "-g", desired.toString(), NAME));
     } catch (IOException e) {
       if (files.exists(SOCKET)) {
-        systemd.runChecked(TIMEOUT, List.of("chgrp", NAME, SOCKET), "");
+        runner.runChecked(TIMEOUT, List.of("chgrp", NAME, SOCKET));
       }
       throw e;
     }

@@ -196,12 +196,10 @@ public final class HostFactCollector {
   }
 
   private Fact<String> output(String... command) {
-    return switch (runner.run(TIMEOUT, List.of(command))) {
-      case CommandRunner.Exited(int code, String out, String err) ->
-          code == 0
-              ? Fact.known(out.strip())
-              : Fact.unknown(command[0] + " failed: " + err.strip());
-      case CommandRunner.Failed failed -> Fact.unknown(failed.reason());
-    };
+    CommandRunner.Result result = runner.run(TIMEOUT, List.of(command));
+    return result
+        .output()
+        .map(out -> Fact.known(out.strip()))
+        .orElseGet(() -> Fact.unknown(command[0] + " failed: " + result.error().orElseThrow()));
   }
 }

@@ -17,7 +17,6 @@ import java.util.TreeSet;
 import org.personalcontainers.agent.docker.IngressContainer;
 import org.personalcontainers.agent.network.HostAddresses;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
@@ -57,14 +56,14 @@ public final class InternalIngressForwarder {
           .formatted(InternalIngress.CONTAINER_PORT);
 
   private final NodeFileSystem files;
-  private final SystemdClient commands;
+  private final CommandRunner runner;
   private final IngressContainer container;
   private final SortedMap<IpAddress, TcpForwarder> listeners = new TreeMap<>();
   private volatile Optional<InternalIngressStatus> status = Optional.empty();
 
   public InternalIngressForwarder(NodeFileSystem files, CommandRunner runner) {
     this.files = files;
-    this.commands = new SystemdClient(runner);
+    this.runner = runner;
     this.container = new IngressContainer(files.resolve("/run/docker.sock"));
   }
 
@@ -92,7 +91,7 @@ public final class InternalIngressForwarder {
     }
     listeners.values().forEach(TcpForwarder::close);
     listeners.clear();
-    commands.runChecked(TIMEOUT, List.of("nft", "-f", "-"), RULES);
+    runner.runChecked(TIMEOUT, List.of("nft", "-f", "-"), RULES);
     try {
       status =
           saved

@@ -45,11 +45,13 @@ public final class KeepalivedUnit {
       """;
 
   private final NodeFileSystem files;
+  private final CommandRunner runner;
   private final SystemdClient systemd;
   private Optional<HostStatus.Vip> last = Optional.empty();
 
   public KeepalivedUnit(NodeFileSystem files, CommandRunner runner) {
     this.files = files;
+    this.runner = runner;
     this.systemd = new SystemdClient(runner);
   }
 
@@ -92,8 +94,8 @@ public final class KeepalivedUnit {
     }
     boolean answers =
         isNew
-            && !systemd
-                .runChecked(TIMEOUT, List.of("bash", "-c", ARP_PROBE, address.value()), "")
+            && !runner
+                .runChecked(TIMEOUT, List.of("bash", "-c", ARP_PROBE, address.value()))
                 .isBlank();
     return answers ? Optional.of(address + " is already in use") : Optional.empty();
   }
@@ -133,14 +135,14 @@ public final class KeepalivedUnit {
     files.write(SystemdClient.UNIT_DIRECTORY + UNIT, unit(config.address()));
     systemd.enable(UNIT);
     files.syncDirectory(SystemdClient.UNIT_DIRECTORY + "multi-user.target.wants");
-    systemd.runChecked(TIMEOUT, List.of("systemctl", "reload-or-restart", UNIT), "");
+    runner.runChecked(TIMEOUT, List.of("systemctl", "reload-or-restart", UNIT));
     files.write(SAVED, new String(CODEC.write(config), StandardCharsets.UTF_8));
     return new DaemonResult.Done();
   }
 
   private void remove() throws IOException {
     if (files.exists(SystemdClient.UNIT_DIRECTORY + UNIT)) {
-      systemd.runChecked(TIMEOUT, List.of("systemctl", "disable", "--now", UNIT), "");
+      systemd.disableNow(TIMEOUT, UNIT);
       files.remove(SystemdClient.UNIT_DIRECTORY + UNIT);
     }
     files.remove(SAVED);

@@ -48,8 +48,7 @@ public record ImageClient(NodeFileSystem files, CommandRunner runner, BlockVolum
             ? VolfileServers.localFirst(nodes, VolfileServers.self(files))
             : VolfileServers.of(nodes, VolfileServers.self(files));
     files.createPrivateDirectory(BlockVolumeName.CLIENT_ROOT.value());
-    SystemdClient commands = new SystemdClient(runner);
-    commands.runChecked(
+    runner.runChecked(
         TIMEOUT,
         List.of(
             "systemd-mount",
@@ -65,15 +64,14 @@ public record ImageClient(NodeFileSystem files, CommandRunner runner, BlockVolum
             servers.source(BlockVolumeName.STORE),
             volume.clientMount().value()),
         "");
-    return commands
+    return runner
         .runChecked(
             TIMEOUT,
             List.of(
                 "pgrep",
                 "--newest",
                 "--full",
-                "glusterfs .* " + volume.clientMount().value().replace(".", "[.]") + "$"),
-            "")
+                "glusterfs .* " + volume.clientMount().value().replace(".", "[.]") + "$"))
         .strip();
   }
 

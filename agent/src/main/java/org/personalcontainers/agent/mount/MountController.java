@@ -456,16 +456,10 @@ public final class MountController {
      * a port in the range that the firewall protects.
      */
     void complete(VolumeName volume, HostPath mountPoint) throws IOException {
-      new SystemdClient(runner)
-          .runChecked(
-              TIMEOUT,
-              List.of(
-                  "mount",
-                  "--internal-only",
-                  "-o",
-                  "remount,bind,nosuid,nodev",
-                  mountPoint.value()),
-              "");
+      runner.runChecked(
+          TIMEOUT,
+          List.of(
+              "mount", "--internal-only", "-o", "remount,bind,nosuid,nodev", mountPoint.value()));
       String brick = "--volfile-id " + volume + "[.]";
       runner.run(TIMEOUT, List.of("pkill", "-f", "--", brick));
       runner.run(TIMEOUT, List.of("pidwait", "-f", "--", brick));

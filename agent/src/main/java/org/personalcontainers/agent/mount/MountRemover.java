@@ -36,7 +36,7 @@ public final class MountRemover {
     mountPoints.removeIf(point -> table.at(point).filter(sources::contains).isEmpty());
     for (HostPath mountPoint : mountPoints) {
       requireNoContainer(mountPoint);
-      systemd.runChecked(TIMEOUT, List.of("umount", mountPoint.value()), "");
+      runner.runChecked(TIMEOUT, List.of("umount", mountPoint.value()));
     }
     for (MountUnit unit : units) {
       remove(unit);
@@ -62,10 +62,8 @@ public final class MountRemover {
   /** A container has its own copy of the mount, so it does not prevent the unmount. */
   private void requireNoContainer(HostPath mountPoint) throws IOException {
     String containers =
-        systemd.runChecked(
-            TIMEOUT,
-            List.of("docker", "ps", "--no-trunc", "--format", "{{.Names}},{{.Mounts}},"),
-            "");
+        runner.runChecked(
+            TIMEOUT, List.of("docker", "ps", "--no-trunc", "--format", "{{.Names}},{{.Mounts}},"));
     for (String line : containers.lines().toList()) {
       if (line.contains("," + mountPoint + ",") || line.contains("," + mountPoint + "/")) {
         throw new IOException(

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.personalcontainers.agent.docker.ContainerStopper;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.VolumeName;
@@ -20,14 +19,14 @@ public final class MountSuspender {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final NodeFileSystem files;
-  private final SystemdClient commands;
+  private final CommandRunner runner;
   private final ContainerStopper docker;
   private final Map<VolumeName, Set<ContainerStopper.Container>> stopped =
       new ConcurrentHashMap<>();
 
   public MountSuspender(NodeFileSystem files, CommandRunner runner) {
     this.files = files;
-    this.commands = new SystemdClient(runner);
+    this.runner = runner;
     this.docker = new ContainerStopper(files.resolve("/run/docker.sock"));
   }
 
@@ -38,7 +37,7 @@ public final class MountSuspender {
   public void suspend(VolumeName volume, HostPath mountPoint) throws IOException {
     MountStatus.Source source = new MountStatus.Source.Volume(volume);
     if (table(1).at(mountPoint).equals(Optional.of(source))) {
-      commands.runChecked(TIMEOUT, List.of("umount", "--lazy", mountPoint.value()), "");
+      runner.runChecked(TIMEOUT, List.of("umount", "--lazy", mountPoint.value()));
     }
     List<ContainerStopper.Container> users =
         docker.running().stream().filter(container -> uses(container.pid(), source)).toList();

@@ -60,9 +60,7 @@ public final class MountSwitcher {
                         .map(" by "::concat)
                         .orElse("")));
       }
-      if (!(runner.run(TIMEOUT, List.of("umount", mountPoint.value()))
-              instanceof CommandRunner.Exited exited
-          && exited.exitCode() == 0)) {
+      if (!runner.run(TIMEOUT, List.of("umount", mountPoint.value())).succeeded()) {
         pause(RETRY_DELAY);
       }
     }

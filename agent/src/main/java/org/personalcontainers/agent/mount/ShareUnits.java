@@ -97,7 +97,7 @@ public record ShareUnits(NodeFileSystem files, SystemdClient systemd) {
     String unit = "personal-containers-share-" + name + ".service";
     if (config.isEmpty()) {
       if (files.exists(SystemdClient.UNIT_DIRECTORY + unit)) {
-        systemd.runChecked(TIMEOUT, List.of("systemctl", "disable", "--now", unit), "");
+        systemd.disableNow(TIMEOUT, unit);
         files.remove(SystemdClient.UNIT_DIRECTORY + unit);
       }
       if (isLinked) {
@@ -122,7 +122,7 @@ public record ShareUnits(NodeFileSystem files, SystemdClient systemd) {
     files.write(SystemdClient.UNIT_DIRECTORY + unit, unitText(name));
     systemd.enable(unit);
     files.syncDirectory(SystemdClient.UNIT_DIRECTORY + "multi-user.target.wants");
-    systemd.runChecked(TIMEOUT, List.of("systemctl", "restart", unit), "");
+    systemd.restart(TIMEOUT, unit).orThrow("systemctl restart " + unit);
     files.write(DIRECTORY + name + SAVED, fileText(CODEC.write(config.get())));
     return new DaemonResult.Done();
   }

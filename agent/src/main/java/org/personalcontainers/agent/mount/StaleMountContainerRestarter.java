@@ -163,8 +163,7 @@ final class StaleMountContainerRestarter {
   }
 
   private boolean isResponsive(HostPath mountPoint) {
-    return stat(mountPoint.value()) instanceof CommandRunner.Exited(int exitCode, _, _)
-        && exitCode == 0;
+    return stat(mountPoint.value()).succeeded();
   }
 
   /**

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.HostPath;
@@ -51,14 +50,12 @@ final class VolumeDirectoryTree {
   private static final String UNKNOWN = "";
 
   private final CommandRunner runner;
-  private final SystemdClient systemd;
 
   /** For each mount point that did not respond, the device number that it had before the probe. */
   private final Map<HostPath, String> hungDevices = new ConcurrentHashMap<>();
 
   VolumeDirectoryTree(CommandRunner runner) {
     this.runner = runner;
-    this.systemd = new SystemdClient(runner);
   }
 
   /**
@@ -146,7 +143,7 @@ final class VolumeDirectoryTree {
     create("2774", List.of(mountPoint.value()));
     create("2774", SHARED.stream().map(name -> mountPoint.resolve(name).value()).toList());
     create("2770", List.of(mountPoint.resolve(PRIVATE).value()));
-    systemd.runChecked(CREATE_TIMEOUT, List.of("sync", "--file-system", mountPoint.value()), "");
+    runner.runChecked(CREATE_TIMEOUT, List.of("sync", "--file-system", mountPoint.value()));
     return new DaemonResult.Done();
   }
 
@@ -172,6 +169,6 @@ final class VolumeDirectoryTree {
     List<String> argv =
         new ArrayList<>(List.of("install", "-d", "-o", "root", "-g", "docker", "-m", mode, "--"));
     argv.addAll(directories);
-    systemd.runChecked(CREATE_TIMEOUT, argv, "");
+    runner.runChecked(CREATE_TIMEOUT, argv);
   }
 }

@@ -25,11 +25,10 @@ public record DockerBridge(CommandRunner runner) {
   }
 
   private Optional<String> address(String name) {
-    return switch (runner.run(TIMEOUT, List.of("ip", "-j", "-4", "addr", "show", "dev", name))) {
-      case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
-          parseFirstAddress(output);
-      case CommandRunner.Exited _, CommandRunner.Failed _ -> Optional.empty();
-    };
+    return runner
+        .run(TIMEOUT, List.of("ip", "-j", "-4", "addr", "show", "dev", name))
+        .output()
+        .flatMap(DockerBridge::parseFirstAddress);
   }
 
   static Optional<String> parseFirstAddress(String json) {

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.IpAddress;
@@ -28,11 +27,11 @@ public final class MacvlanHostInterfaces {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final NodeFileSystem files;
-  private final SystemdClient commands;
+  private final CommandRunner runner;
 
   public MacvlanHostInterfaces(NodeFileSystem files, CommandRunner runner) {
     this.files = files;
-    this.commands = new SystemdClient(runner);
+    this.runner = runner;
   }
 
   /** Returns the destinations of the routes. */
@@ -95,10 +94,10 @@ public final class MacvlanHostInterfaces {
   }
 
   private void set(String key, String value) throws IOException {
-    commands.runChecked(TIMEOUT, List.of("tee", "/proc/sys/net/" + key), value);
+    runner.runChecked(TIMEOUT, List.of("tee", "/proc/sys/net/" + key), value);
   }
 
   private void run(String command) throws IOException {
-    commands.runChecked(TIMEOUT, List.of(command.split(" ")), "");
+    runner.runChecked(TIMEOUT, List.of(command.split(" ")));
   }
 }

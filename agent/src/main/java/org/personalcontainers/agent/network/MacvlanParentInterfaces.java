@@ -24,11 +24,7 @@ public record MacvlanParentInterfaces(NodeFileSystem files, CommandRunner runner
    * empty if they cannot be listed.
    */
   public Optional<SortedSet<String>> names() {
-    return switch (runner.run(TIMEOUT, List.of("ip", "-j", "link", "show"))) {
-      case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
-          names(output);
-      case CommandRunner.Exited _, CommandRunner.Failed _ -> Optional.empty();
-    };
+    return runner.run(TIMEOUT, List.of("ip", "-j", "link", "show")).output().flatMap(this::names);
   }
 
   private Optional<SortedSet<String>> names(String json) {

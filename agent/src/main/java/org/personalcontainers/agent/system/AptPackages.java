@@ -50,21 +50,18 @@ public final class AptPackages {
         Objects.requireNonNull(AptPackages.class.getResourceAsStream("packages.sh"))) {
       script = new String(file.readAllBytes(), StandardCharsets.UTF_8);
     }
-    return switch (runner.run(
-        timeout,
-        List.of(
-            "bash",
-            "-c",
-            script,
-            "packages.sh",
-            action,
-            String.valueOf(withOs),
-            version,
-            String.valueOf(schema)))) {
-      case CommandRunner.Exited exited when exited.exitCode() == 0 -> exited.stdout();
-      case CommandRunner.Exited exited ->
-          throw new IOException(exited.stderr().strip().replace('\n', ' '));
-      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
-    };
+    return runner
+        .run(
+            timeout,
+            List.of(
+                "bash",
+                "-c",
+                script,
+                "packages.sh",
+                action,
+                String.valueOf(withOs),
+                version,
+                String.valueOf(schema)))
+        .orThrow();
   }
 }

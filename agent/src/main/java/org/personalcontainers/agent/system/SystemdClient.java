@@ -92,21 +92,14 @@ public record SystemdClient(CommandRunner runner) {
     return systemctl(arguments);
   }
 
+  /** Disables and stops a unit. */
+  public void disableNow(Duration timeout, String unit) throws IOException {
+    runner.runChecked(timeout, List.of("systemctl", "disable", "--now", unit));
+  }
+
   private String systemctl(List<String> arguments) throws IOException {
     List<String> argv = new ArrayList<>(List.of("systemctl"));
     argv.addAll(arguments);
-    return runChecked(TIMEOUT, argv, "");
-  }
-
-  public String runChecked(Duration timeout, List<String> argv, String input) throws IOException {
-    return switch (runner.run(timeout, argv, input)) {
-      case CommandRunner.Exited(int exitCode, String output, String stderr) when exitCode == 0 ->
-          output;
-      case CommandRunner.Exited(int exitCode, String output, String stderr) ->
-          throw new IOException(
-              "%s failed with exit code %s: %s"
-                  .formatted(String.join(" ", argv), exitCode, stderr.strip()));
-      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
-    };
+    return runner.runChecked(TIMEOUT, argv);
   }
 }

@@ -28,13 +28,13 @@ public final class SystemdJobs {
 
   private final NodeFileSystem files;
   private final JobFiles jobs;
-  private final SystemdClient systemd;
+  private final CommandRunner runner;
   private final Set<JobId> changing = ConcurrentHashMap.newKeySet();
 
   public SystemdJobs(NodeFileSystem files, CommandRunner runner) {
     this.files = files;
     this.jobs = new JobFiles(files);
-    this.systemd = new SystemdClient(runner);
+    this.runner = runner;
   }
 
   private static String unit(JobId id) {
@@ -90,7 +90,7 @@ public final class SystemdJobs {
         jobs.writeAccess(id, access.get());
       }
       jobs.writeProgress(id, new JobStatus.Running(0, 0));
-      systemd.runChecked(TIMEOUT, command(id, job), "");
+      runner.runChecked(TIMEOUT, command(id, job));
     } catch (IOException e) {
       if (!isActive(id)) {
         jobs.markStopped(id);
@@ -146,7 +146,7 @@ public final class SystemdJobs {
 
   public void remove(JobId id) throws IOException {
     if (isActive(id) && jobs.result(id).isEmpty()) {
-      systemd.runChecked(TIMEOUT, List.of("systemctl", "stop", unit(id)), "");
+      runner.runChecked(TIMEOUT, List.of("systemctl", "stop", unit(id)));
     }
     jobs.remove(id);
   }

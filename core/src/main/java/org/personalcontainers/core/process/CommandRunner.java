@@ -1,13 +1,58 @@
 package org.personalcontainers.core.process;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs commands in the C locale. Failures are returned as results and not thrown. */
+/**
+ * Runs commands in the C locale. {@link #runChecked} throws if a command fails. Use {@link #run}
+ * where a failure is an answer.
+ */
 public interface CommandRunner {
   /** The result of running a command. */
-  sealed interface Result {}
+  sealed interface Result {
+    /** Returns whether the command exited with code 0. */
+    default boolean succeeded() {
+      return output().isPresent();
+    }
+
+    /** Returns the standard output if the command succeeded. */
+    default Optional<String> output() {
+      return this instanceof Exited(int exitCode, String stdout, _) && exitCode == 0
+          ? Optional.of(stdout)
+          : Optional.empty();
+    }
+
+    /** Returns the error output or the reason, unless the command succeeded. */
+    default Optional<String> error() {
+      return switch (this) {
+        case Exited(int exitCode, _, String stderr) ->
+            exitCode == 0 ? Optional.empty() : Optional.of(stderr.strip());
+        case Failed failed -> Optional.of(failed.reason());
+      };
+    }
+
+    /** Returns the standard output, or throws the error output of a script that explains itself. */
+    default String orThrow() throws IOException {
+      return output().orElseThrow(() -> new IOException(error().orElseThrow().replace('\n', ' ')));
+    }
+
+    /**
+     * Returns the standard output, or throws with the exit code and the error output.
+     *
+     * @param command how the error names the command
+     */
+    default String orThrow(String command) throws IOException {
+      return switch (this) {
+        case Exited(int exitCode, String stdout, _) when exitCode == 0 -> stdout;
+        case Exited(int exitCode, _, String stderr) ->
+            throw new IOException(
+                "%s failed with exit code %d: %s".formatted(command, exitCode, stderr.strip()));
+        case Failed failed -> throw new IOException(failed.reason());
+      };
+    }
+  }
 
   record Exited(int exitCode, String stdout, String stderr) implements Result {}
 
@@ -33,6 +78,15 @@ public interface CommandRunner {
 
   default Result run(Duration timeout, List<String> argv) {
     return run(timeout, argv, "");
+  }
+
+  /** Runs the command and returns its output. If it fails, the error has all its arguments. */
+  default String runChecked(Duration timeout, List<String> argv, String input) throws IOException {
+    return run(timeout, argv, input).orThrow(String.join(" ", argv));
+  }
+
+  default String runChecked(Duration timeout, List<String> argv) throws IOException {
+    return runChecked(timeout, argv, "");
   }
 
   /**

@@ -140,11 +140,7 @@ public record BrickImage(CommandRunner runner, Path brick, BlockVolumeName volum
   }
 
   private String run(Duration timeout, String... command) throws IOException {
-    return switch (runner.run(timeout, List.of(command))) {
-      case CommandRunner.Exited(int code, String output, _) when code == 0 -> output;
-      case CommandRunner.Exited(_, _, String errors) -> throw new IOException(errors.strip());
-      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
-    };
+    return runner.run(timeout, List.of(command)).orThrow();
   }
 
   private Extent extent(Map<String, String> image, int shard) {

@@ -41,9 +41,10 @@ public final class HealFixProbe {
   private Fact<Boolean> read(String pid) {
     List<String> command =
         List.of("grep", "-oF", "-e", STOCK, "-e", FIXED, "/proc/" + pid + "/maps");
-    return runner.run(TIMEOUT, command) instanceof CommandRunner.Exited(int exit, String found, _)
-            && exit == 0
-        ? Fact.known(found.lines().allMatch(FIXED::equals))
-        : Fact.unknown("the self-heal daemon has not loaded a translator");
+    return runner
+        .run(TIMEOUT, command)
+        .output()
+        .map(found -> Fact.known(found.lines().allMatch(FIXED::equals)))
+        .orElse(Fact.unknown("the self-heal daemon has not loaded a translator"));
   }
 }

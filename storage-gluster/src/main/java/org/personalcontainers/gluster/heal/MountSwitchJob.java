@@ -35,12 +35,8 @@ public record MountSwitchJob(CommandRunner runner, BackgroundJob.AwaitMounts job
   /** Returns the mount points whose writes would not reach the new brick. */
   public List<String> outdatedMounts() throws IOException {
     List<String> command = List.of("findmnt", "-ln", "-o", "FSTYPE,SOURCE,TARGET");
-    if (!(runner.run(COMMAND_TIMEOUT, command)
-            instanceof CommandRunner.Exited(int exit, String mounts, _))
-        || exit != 0) {
-      throw new IOException("findmnt cannot list the mounts");
-    }
-    return mounts
+    return runner
+        .runChecked(COMMAND_TIMEOUT, command)
         .lines()
         .map(line -> line.split(" +", 3))
         .filter(fields -> fields[0].equals("fuse.glusterfs") && isVolume(fields[1]))

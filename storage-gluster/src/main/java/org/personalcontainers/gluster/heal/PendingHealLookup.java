@@ -125,9 +125,6 @@ public record PendingHealLookup(GlusterCli gluster, CommandRunner runner) {
 
   /** Returns the command's output, or empty if it failed. */
   private Optional<String> outputOf(Duration timeout, List<String> arguments) {
-    return runner.run(timeout, arguments) instanceof CommandRunner.Exited(int exit, String out, _)
-            && exit == 0
-        ? Optional.of(out)
-        : Optional.empty();
+    return runner.run(timeout, arguments).output();
   }
 }

@@ -191,9 +191,6 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
   }
 
   private void run(String... command) throws IOException {
-    CommandRunner.Result result = runner.run(TIMEOUT, List.of(command));
-    if (!(result instanceof CommandRunner.Exited exited && exited.exitCode() == 0)) {
-      throw new IOException(String.join(" ", command) + " failed: " + result);
-    }
+    runner.runChecked(TIMEOUT, List.of(command));
   }
 }

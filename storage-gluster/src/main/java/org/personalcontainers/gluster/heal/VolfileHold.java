@@ -79,11 +79,6 @@ public record VolfileHold(CommandRunner runner, VolumeName volume) {
   }
 
   private String run(List<String> command, String input) throws IOException {
-    return switch (runner.run(TIMEOUT, command, input)) {
-      case CommandRunner.Exited(int exit, String output, _) when exit == 0 -> output;
-      case CommandRunner.Exited(_, _, String error) ->
-          throw new IOException(command.getFirst() + " failed: " + error.strip());
-      case CommandRunner.Failed failed -> throw new IOException(failed.reason());
-    };
+    return runner.run(TIMEOUT, command, input).orThrow(command.getFirst());
   }
 }

@@ -59,7 +59,6 @@ record GlusterdRestarter(VolumeInspector inspector, CommandRunner runner) {
   }
 
   private boolean succeeds(Duration timeout, List<String> command) {
-    return runner.run(timeout, command) instanceof CommandRunner.Exited(int exit, _, _)
-        && exit == 0;
+    return runner.run(timeout, command).succeeded();
   }
 }

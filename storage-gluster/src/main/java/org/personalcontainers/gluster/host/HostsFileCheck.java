@@ -25,7 +25,7 @@ record HostsFileCheck(CommandRunner runner) {
 
   /** Looks up all names in one process, which fails without reporting the missing name. */
   private boolean allResolve(Collection<NodeName> names) {
-    return lookUp(names) instanceof CommandRunner.Exited(int exit, _, _) && exit == 0;
+    return lookUp(names).succeeded();
   }
 
   private CommandRunner.Result lookUp(Collection<NodeName> names) {

@@ -49,10 +49,10 @@ public record SwarmRaftPanicDetector(Path root, CommandRunner runner) {
             "--unit=docker.service",
             RECENT_ENTRIES,
             "--grep=" + PANIC_PATTERN);
-    return runner.run(TIMEOUT, search)
-                instanceof CommandRunner.Exited(int exitCode, String output, _)
-            && exitCode == 0
-        ? output.lines().map(String::strip).filter(line -> !line.isEmpty()).reduce((a, b) -> b)
-        : Optional.empty();
+    return runner.run(TIMEOUT, search).output().stream()
+        .flatMap(String::lines)
+        .map(String::strip)
+        .filter(line -> !line.isEmpty())
+        .reduce((a, b) -> b);
   }
 }
