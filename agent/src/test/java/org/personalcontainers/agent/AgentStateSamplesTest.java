@@ -23,6 +23,7 @@ import org.personalcontainers.agent.join.MembershipStore;
 import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.InternalIngress;
@@ -54,7 +55,9 @@ final class AgentStateSamplesTest {
     assertInstanceOf(MembershipState.Claimed.class, membership("membership-claimed.json"));
     assertTrue(TlsIdentity.load(SAMPLES).orElseThrow().member().isPresent());
     byte[] job = Files.readAllBytes(SAMPLES.resolve("job-result.json"));
-    assertEquals(new JobStatus.Succeeded("done"), JsonCodec.stored(JobStatus.class).read(job));
+    assertEquals(
+        new JobStatus.Succeeded(new EncodedJobResult("done")),
+        JsonCodec.stored(JobStatus.class).read(job));
     byte[] bundle = Files.readAllBytes(SAMPLES.resolve("ingress.json"));
     assertEquals(1, JsonCodec.stored(CertificateBundle.class).read(bundle).certificates().size());
     byte[] blocks = Files.readAllBytes(SAMPLES.resolve("blocks.json"));

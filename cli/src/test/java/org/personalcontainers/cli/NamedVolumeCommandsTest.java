@@ -28,6 +28,7 @@ import org.personalcontainers.core.api.workload.UploadResult;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.DataTask;
@@ -72,7 +73,7 @@ final class NamedVolumeCommandsTest {
   private final Map<JobId, Set<NodeName>> started = new HashMap<>();
   private DataUsage source = new DataUsage(10, 1000, 0);
   private DataUsage target = new DataUsage(0, 0, 100 * GIB);
-  private JobStatus copyResult = new JobStatus.Succeeded("");
+  private JobStatus copyResult = new JobStatus.Succeeded();
   private final Set<DataLocation> existing = new HashSet<>();
   private final List<Long> sizesAtCopy = new ArrayList<>();
 
@@ -137,10 +138,10 @@ final class NamedVolumeCommandsTest {
       }
       JobStatus result =
           switch (name) {
-            case "measure-source" -> new JobStatus.Succeeded(source.encode());
-            case "measure-target" -> new JobStatus.Succeeded(target.encode());
+            case "measure-source" -> new JobStatus.Succeeded(JobResults.DATA_USAGE.encode(source));
+            case "measure-target" -> new JobStatus.Succeeded(JobResults.DATA_USAGE.encode(target));
             case "copy" -> copyResult;
-            default -> new JobStatus.Succeeded("");
+            default -> new JobStatus.Succeeded();
           };
       jobs.add(new JobReport(job.id(), result, false));
     }

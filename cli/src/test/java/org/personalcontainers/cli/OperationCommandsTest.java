@@ -117,7 +117,7 @@ final class OperationCommandsTest {
     finishJobsWith(new JobStatus.Failed("the disk is read-only"));
     expect("operation show 1 --watch", ExitCode.FAILURE, "the disk is read-only");
 
-    finishJobsWith(new JobStatus.Succeeded(""));
+    finishJobsWith(new JobStatus.Succeeded());
     assertEquals(ExitCode.SUCCESS, fixture.run("operation", "retry", "1", "--yes").code());
     assertEquals(ExitCode.SUCCESS, fixture.run("cluster", "status", "--watch").code());
 
@@ -152,7 +152,7 @@ final class OperationCommandsTest {
   @Test
   void deletesVolumeAfterOnePrompt() {
     removeVolumeFromSpec();
-    finishJobsWith(new JobStatus.Succeeded(""));
+    finishJobsWith(new JobStatus.Succeeded());
     CliResult result = fixture.atTerminal("y\n", "volume", "rm", "docker");
     assertEquals(ExitCode.SUCCESS, result.code(), result.toString());
     assertEquals(Map.of(), ledger().volumes());

@@ -2,37 +2,17 @@ package org.personalcontainers.agent.background;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.personalcontainers.agent.host.DirectorySpaceEndpoint;
-import org.personalcontainers.agent.mount.MountRemover;
-import org.personalcontainers.agent.mount.MountServerUpdater;
-import org.personalcontainers.agent.system.AptPackages;
 import org.personalcontainers.agent.system.JobFiles;
-import org.personalcontainers.core.json.BackupResults;
-import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.operation.BackgroundJob;
-import org.personalcontainers.core.operation.BrickChecksums;
-import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.status.DirectorySpace;
-import org.personalcontainers.core.volume.BrickLocation;
-import org.personalcontainers.gluster.brick.BrickChecksumCalculator;
-import org.personalcontainers.gluster.brick.BrickImage;
-import org.personalcontainers.gluster.heal.HealJobs;
-import org.personalcontainers.gluster.heal.MountSwitchJob;
-import org.personalcontainers.gluster.heal.SplitBrainJobs;
-import org.personalcontainers.gluster.heal.VolfileHold;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Runs one background job and stores its result. */
@@ -165,144 +145,5 @@ public final class BackgroundJobMain implements JobContext {
   @Override
   public CommandRunner runner() {
     return new ProcessCommandRunner(List.of());
-  }
-
-  /** Selects the program of each background job. */
-  static final class JobPrograms {
-    /** Spreads the rounds over a longer time than a file counts as recently modified. */
-    private static final Duration ROUND_DELAY = Duration.ofSeconds(2);
-
-    private JobPrograms() {}
-
-    /** Runs the job and returns its result. The message of an exception is shown to the user. */
-    static String run(JobFiles files, JobId id, JobContext context)
-        throws IOException, InterruptedException {
-      return switch (files.input(id)) {
-        case BackgroundJob.Backup backup ->
-            BackupResults.encode(
-                new BackupJobs(context, id, files.access(id), Path.of(JobFiles.scratch(id, backup)))
-                    .run(backup.job()));
-        case BackgroundJob.UnmountVolume unmount -> {
-          new MountRemover(Path.of("/"), context.runner()).remove(unmount.sources());
-          yield "";
-        }
-        case BackgroundJob.LookUpFiles lookUp ->
-            new HealJobs(context.runner(), context::progress).lookUpFiles(lookUp);
-        case BackgroundJob.AwaitHeal heal ->
-            new HealJobs(context.runner(), context::progress).awaitHeal(heal);
-        case BackgroundJob.HoldMounts hold -> {
-          new VolfileHold(context.runner(), hold.volume()).start();
-          yield "";
-        }
-        case BackgroundJob.AwaitMounts job -> new MountSwitchJob(context.runner(), job).run();
-        case BackgroundJob.SaveVersions save ->
-            new SplitBrainJobs(Path.of("/"), context.runner(), context::progress).save(save);
-        case BackgroundJob.OverwriteVersions overwrite ->
-            new SplitBrainJobs(Path.of("/"), context.runner(), context::progress)
-                .overwrite(overwrite);
-        case BackgroundJob.SaveShards save -> {
-          new BrickImage(context.runner(), Path.of(save.brick().value()), save.volume())
-              .save(save.shards(), Path.of(save.directory().value()), save.isKept());
-          yield "";
-        }
-        case BackgroundJob.DeleteBrick delete -> BrickDeletion.run(delete, context);
-        case BackgroundJob.ChecksumBrick checksum -> checksumBrick(checksum, context);
-        case BackgroundJob.SetMountServers servers -> {
-          new MountServerUpdater(Path.of("/"), context.runner()).update(servers);
-          yield "";
-        }
-        case BackgroundJob.MeasureData(var location) -> new DataJobs(context).measure(location);
-        case BackgroundJob.AwaitUnused(var locations) ->
-            new DataJobs(context).awaitUnused(locations);
-        case BackgroundJob.CopyFiles copy -> new DataJobs(context).copy(copy);
-        case BackgroundJob.DeleteFiles(var location) -> new DataJobs(context).delete(location);
-        case BackgroundJob.UpgradePackages upgrade ->
-            new AptPackages(context.runner()).upgrade(upgrade);
-        case BackgroundJob.Reboot job -> new PowerJobs(context).reboot(job);
-        case BackgroundJob.AwaitTasksStopped job -> new PowerJobs(context).awaitStopped(job);
-        case BackgroundJob.PowerOff job -> new PowerJobs(context).powerOff(job);
-        case BackgroundJob.DescribeMachine _ -> SelfTestJobs.describeMachine(context);
-        case BackgroundJob.MeasureSync(var directories) ->
-            SelfTestJobs.measureSync(directories.stream().map(it -> Path.of(it.value())).toList());
-        case BackgroundJob.TestVolume job ->
-            SelfTestJobs.testVolume(
-                new DataJobs(context).directory(new DataLocation.Block(job.volume())), job.files());
-        case BackgroundJob.RestartGlusterd _ -> context.run("systemctl", "try-restart", "glusterd");
-        case BackgroundJob.MeasureSpace(var directory) ->
-            new String(
-                JsonCodec.of(DirectorySpace.class)
-                    .write(DirectorySpaceEndpoint.measure(directory, Duration.ofHours(1))),
-                StandardCharsets.UTF_8);
-      };
-    }
-
-    /**
-     * Computes the checksums of a brick at idle I/O priority. Syncs afterwards, so that the files
-     * that were compared survive a power cut like the result.
-     */
-    private static String checksumBrick(BackgroundJob.ChecksumBrick job, JobContext context)
-        throws IOException, InterruptedException {
-      if (job.round() > 2) {
-        Thread.sleep(ROUND_DELAY);
-      }
-      String thread = Path.of("/proc/thread-self").toRealPath().getFileName().toString();
-      context.run("ionice", "--ignore", "--class", "idle", "--pid", thread);
-      BrickChecksums checksums =
-          new BrickChecksumCalculator(job, Path.of(job.brick().value()), InstantSource.system())
-              .calculate(context::progress);
-      context.run("sync", "--file-system", job.brick().value());
-      return checksums.encode();
-    }
-
-    /**
-     * Deletes a brick directory. What identifies the brick goes last, so that an interrupted job
-     * can continue.
-     */
-    static final class BrickDeletion {
-      private BrickDeletion() {}
-
-      /** Returns why the directory was kept, or an empty string. */
-      static String run(BackgroundJob.DeleteBrick job, JobContext context) throws IOException {
-        BrickLocation location = job.location();
-        Path brick = Path.of(location.path().value());
-        Path marker = Path.of(brick + ".id");
-        boolean adopted = location.adoptedPath().isPresent();
-        boolean marked =
-            !adopted
-                && Files.exists(marker)
-                && Files.readString(marker).strip().equals(location.id().value());
-        if (Files.exists(brick)) {
-          if (!marked && !(adopted && hasVolumeId(location, context))) {
-            return "%s on %s was kept because it does not belong to the volume"
-                .formatted(brick, location.node());
-          }
-          context.run("find", brick.toString(), "-xdev", "-mindepth", "1", "-delete");
-          // This fails for an adopted brick that is a mount point.
-          context.runner().run(Duration.ofMinutes(1), List.of("rmdir", brick.toString()));
-          context.run("sync", "--file-system", String.valueOf(brick.getParent()));
-        }
-        if (marked) {
-          Files.delete(marker);
-          context.run("sync", String.valueOf(brick.getParent()));
-        }
-        return "";
-      }
-
-      private static boolean hasVolumeId(BrickLocation location, JobContext context)
-          throws IOException {
-        String attributes =
-            context.run(
-                "getfattr",
-                "--absolute-names",
-                "-d",
-                "-e",
-                "hex",
-                "-m",
-                "^trusted.glusterfs.volume-id$",
-                location.path().value());
-        String id = location.id().value();
-        return attributes.contains("=0x" + id.substring(id.indexOf('/') + 1).replace("-", ""));
-      }
-    }
   }
 }

@@ -46,7 +46,7 @@ final class DataJobs {
     this.directories = new DataDirectories(context.runner(), docker, STOP_TIMEOUT);
   }
 
-  String measure(DataLocation location) throws IOException {
+  DataUsage measure(DataLocation location) throws IOException {
     Path directory = directory(location);
     Path disk =
         location instanceof DataLocation.Block
@@ -54,10 +54,10 @@ final class DataJobs {
             : nearestExisting(directory);
     long free = Files.getFileStore(disk).getUsableSpace();
     if (Files.notExists(directory)) {
-      return new DataUsage(0, 0, free).encode();
+      return new DataUsage(0, 0, free);
     }
     requireDirectory(directory);
-    return new DataUsage(du("--inodes", directory) - 1, du("-B1", directory), free).encode();
+    return new DataUsage(du("--inodes", directory) - 1, du("-B1", directory), free);
   }
 
   /** The exit code is 1 if a running service deletes a file at the same time. */
@@ -74,12 +74,12 @@ final class DataJobs {
   }
 
   /** Also waits for Docker to start. */
-  String awaitUnused(List<DataLocation> locations) throws IOException, InterruptedException {
+  void awaitUnused(List<DataLocation> locations) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
     while (true) {
       try {
         requireUnused(locations);
-        return "";
+        return;
       } catch (IOException e) {
         if (System.nanoTime() - deadline > 0) {
           throw e;
@@ -122,7 +122,7 @@ final class DataJobs {
         : mount.path("Source").asText();
   }
 
-  String copy(BackgroundJob.CopyFiles job) throws IOException {
+  void copy(BackgroundJob.CopyFiles job) throws IOException {
     Path from = directory(job.from());
     requireDirectory(from);
     Path to = create(job.to());
@@ -140,7 +140,6 @@ final class DataJobs {
     sync(job.to());
     copy.verify();
     requireUnused(List.of(job.from(), job.to()));
-    return "";
   }
 
   /** Returns the directory, which exists afterwards. */
@@ -187,7 +186,7 @@ final class DataJobs {
     }
   }
 
-  String delete(DataLocation location) throws IOException {
+  void delete(DataLocation location) throws IOException {
     requireUnused(List.of(location));
     switch (location) {
       case DataLocation.Block(var name) -> {
@@ -204,7 +203,6 @@ final class DataJobs {
         context.run("sync", nearestExisting(directory(shared)).toString());
       }
     }
-    return "";
   }
 
   /** Swarm keeps the containers of old tasks, and Docker deletes no volume that has one. */

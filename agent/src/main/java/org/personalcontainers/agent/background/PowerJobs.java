@@ -19,19 +19,20 @@ record PowerJobs(JobContext context) {
   private static final String SERVICE_LABEL = "com.docker.swarm.service.name";
   private static final int UNMOUNT_ATTEMPTS = 6;
 
-  String reboot(BackgroundJob.Reboot job) throws IOException {
-    return isCurrentBoot(job.bootId()) ? context.run("systemctl", "reboot") : "";
+  void reboot(BackgroundJob.Reboot job) throws IOException {
+    if (isCurrentBoot(job.bootId())) {
+      context.run("systemctl", "reboot");
+    }
   }
 
-  String awaitStopped(BackgroundJob.AwaitTasksStopped job)
-      throws IOException, InterruptedException {
+  void awaitStopped(BackgroundJob.AwaitTasksStopped job) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + Duration.ofSeconds(job.timeoutSeconds()).toNanos();
 
     DataJobs docker = new DataJobs(context);
     while (true) {
       List<JsonNode> running = docker.containers(SERVICE_LABEL);
       if (running.isEmpty()) {
-        return "";
+        return;
       }
       if (System.nanoTime() - deadline > 0) {
         List<String> stop = new ArrayList<>(List.of("docker", "stop", "-t", "5"));
@@ -50,9 +51,9 @@ record PowerJobs(JobContext context) {
   }
 
   /** The timer comes first, because the other commands can hang. It does not survive a boot. */
-  String powerOff(BackgroundJob.PowerOff job) throws IOException, InterruptedException {
+  void powerOff(BackgroundJob.PowerOff job) throws IOException, InterruptedException {
     if (!isCurrentBoot(job.bootId())) {
-      return "";
+      return;
     }
     context.run(
         "systemd-run",
@@ -66,7 +67,7 @@ record PowerJobs(JobContext context) {
     for (int attempt = 0; ; attempt++) {
       List<String> mounts = volumeMounts();
       if (mounts.isEmpty()) {
-        return "";
+        return;
       }
       if (attempt == UNMOUNT_ATTEMPTS) {
         throw new IOException("a program outside Docker still uses " + String.join(", ", mounts));

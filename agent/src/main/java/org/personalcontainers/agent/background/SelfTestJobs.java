@@ -42,12 +42,12 @@ final class SelfTestJobs {
             BuildVersion.NUMBER);
   }
 
-  static String measureSync(List<Path> directories) throws IOException {
+  static Duration measureSync(List<Path> directories) throws IOException {
     long slowest = 0;
     for (Path directory : directories) {
       slowest = Math.max(slowest, medianSyncNanos(directory));
     }
-    return Long.toString(slowest / 1000);
+    return Duration.ofNanos(slowest);
   }
 
   /** The JDK unlinks the file when it opens it, so a killed job leaves nothing behind. */
@@ -67,7 +67,7 @@ final class SelfTestJobs {
     return times.get(times.size() / 2);
   }
 
-  static String testVolume(Path directory, int files) throws IOException {
+  static Duration testVolume(Path directory, int files) throws IOException {
     for (int i = 0; i < files; i++) {
       Path file = directory.resolve("file-" + i);
       if (!Arrays.equals(content(i), Files.readAllBytes(file))) {

@@ -34,13 +34,14 @@ public final class AptPackages {
     return PendingUpdates.decode(pending);
   }
 
-  public String upgrade(BackgroundJob.UpgradePackages job) throws IOException {
-    return run(
-        Duration.ofHours(6),
-        job.installs() ? "install" : "download",
-        job.work().upgradesOs(),
-        job.work().upgradesProduct() ? job.version().orElse("newest") : "installed",
-        job.schema());
+  public PendingUpdates upgrade(BackgroundJob.UpgradePackages job) throws IOException {
+    return PendingUpdates.decode(
+        run(
+            Duration.ofHours(6),
+            job.installs() ? "install" : "download",
+            job.work().upgradesOs(),
+            job.work().upgradesProduct() ? job.version().orElse("newest") : "installed",
+            job.schema()));
   }
 
   private String run(Duration timeout, String action, boolean withOs, String version, int schema)

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.agent.background.BackgroundJobMain.JobPrograms.BrickDeletion;
 import org.personalcontainers.agent.system.JobFiles;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
@@ -33,8 +32,9 @@ class BrickDeletionTest {
         new BrickLocation(
             new NodeName("pi1"), new HostPath(root.toString()), 1, new BrickId("own"));
     return BrickDeletion.run(
-        new BackgroundJob.DeleteBrick(new VolumeName("media"), location),
-        new BackgroundJobMain(new JobFiles(root), new JobId(OperationId.of(1), "delete")));
+            new BackgroundJob.DeleteBrick(new VolumeName("media"), location),
+            new BackgroundJobMain(new JobFiles(root), new JobId(OperationId.of(1), "delete")))
+        .orElse("");
   }
 
   @Test

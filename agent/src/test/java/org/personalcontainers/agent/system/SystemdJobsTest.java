@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.background.BackgroundJobMain;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
@@ -71,9 +72,9 @@ class SystemdJobsTest {
     Files.move(root.resolve("run"), root.resolve("first-boot"));
     assertEquals(List.of(), states());
     startUnit();
-    new JobFiles(root).writeResult(ID, new JobStatus.Succeeded("é"));
+    new JobFiles(root).writeResult(ID, new JobStatus.Succeeded(new EncodedJobResult("é")));
     Files.move(root.resolve("run"), root.resolve("second-boot"));
-    assertEquals(List.of(new JobStatus.Succeeded("é")), states());
+    assertEquals(List.of(new JobStatus.Succeeded(new EncodedJobResult("é"))), states());
     jobs().remove(ID);
     assertEquals(List.of(), states());
   }
@@ -86,7 +87,7 @@ class SystemdJobsTest {
     new JobFiles(root).writeInput(ID, new BackgroundJob.RestartGlusterd());
     assertTrue(jobs().observe().getFirst().disrupting());
 
-    new JobFiles(root).writeResult(ID, new JobStatus.Succeeded(""));
+    new JobFiles(root).writeResult(ID, new JobStatus.Succeeded());
     assertFalse(jobs().observe().getFirst().disrupting());
   }
 

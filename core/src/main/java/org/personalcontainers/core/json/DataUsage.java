@@ -1,6 +1,5 @@
 package org.personalcontainers.core.json;
 
-import java.nio.charset.StandardCharsets;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -12,7 +11,6 @@ import org.personalcontainers.core.spec.BlockVolumeName;
  * @param freeBytes the free space of its disk, or of the block store
  */
 public record DataUsage(long files, long bytes, long freeBytes) {
-  private static final JsonCodec<DataUsage> CODEC = JsonCodec.of(DataUsage.class);
 
   /** Stays free on every disk that the cluster fills. */
   public static final long RESERVE_BYTES = 512L << 20;
@@ -48,13 +46,5 @@ public record DataUsage(long files, long bytes, long freeBytes) {
   /** Each file takes a block. The inodes and the journal of ext4 take up to a seventh. */
   public long requiredBytes() {
     return (bytes + files * 4096) / 6 * 7 + (32L << 20);
-  }
-
-  public String encode() {
-    return new String(CODEC.write(this), StandardCharsets.UTF_8);
-  }
-
-  public static DataUsage decode(String result) {
-    return CODEC.read(result.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -16,7 +16,7 @@ import org.personalcontainers.core.volume.PeerId;
 
 /**
  * A long-running program that an agent runs for an operation. It must be safe to run again after it
- * was interrupted at any point.
+ * was interrupted at any point. {@code JobResults} has the types of the results.
  */
 public sealed interface BackgroundJob {
   /** Returns an imperative phrase, such as "delete /data/brick-1". */
@@ -145,7 +145,7 @@ public sealed interface BackgroundJob {
     }
   }
 
-  /** Measures data. The result is a {@code DataUsage}. */
+  /** Measures data. */
   record MeasureData(DataLocation location) implements BackgroundJob {
     @Override
     public String description() {
@@ -211,7 +211,7 @@ public sealed interface BackgroundJob {
     }
   }
 
-  /** Measures a directory. The result is a {@code DirectorySpace} as JSON. */
+  /** Measures a directory. */
   record MeasureSpace(HostPath directory) implements BackgroundJob {
     @Override
     public String description() {
@@ -301,7 +301,7 @@ public sealed interface BackgroundJob {
     }
   }
 
-  /** Syncs small writes in each directory. The result is the highest median, in microseconds. */
+  /** Syncs small writes in each directory. The result is the highest median. */
   record MeasureSync(List<HostPath> directories) implements BackgroundJob {
     public MeasureSync {
       directories = List.copyOf(directories);

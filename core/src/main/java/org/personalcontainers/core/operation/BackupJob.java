@@ -56,9 +56,9 @@ public sealed interface BackupJob {
       BackupAction.Reason reason,
       Optional<Integer> revision,
       SortedMap<ServiceName, String> images,
-      List<String> parts)
+      List<EncodedJobResult> parts)
       implements BackupJob {
-    public SaveManifest withParts(List<String> results) {
+    public SaveManifest withParts(List<EncodedJobResult> results) {
       return new SaveManifest(run, stack, reason, revision, images, results);
     }
   }

@@ -23,7 +23,7 @@ public record BackupProgress(
     boolean stopsStack,
     List<BlockVolumeGroup> volumes,
     List<Assignment> jobs,
-    List<String> results,
+    List<EncodedJobResult> results,
     Optional<String> error,
     @StoredDefault("[]") List<String> notes) {
   public BackupProgress {
@@ -73,8 +73,8 @@ public record BackupProgress(
   }
 
   public BackupProgress with(JobStatus outcome) {
-    List<String> all = new ArrayList<>(results);
-    if (outcome instanceof JobStatus.Succeeded(String result)) {
+    List<EncodedJobResult> all = new ArrayList<>(results);
+    if (outcome instanceof JobStatus.Succeeded(EncodedJobResult result)) {
       all.add(result);
     }
     Optional<String> failure =

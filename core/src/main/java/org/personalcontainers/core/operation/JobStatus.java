@@ -16,10 +16,12 @@ public sealed interface JobStatus {
     }
   }
 
-  /**
-   * The result is part of every node status, so it must be small. Its format depends on the job.
-   */
-  record Succeeded(String result) implements JobStatus {}
+  /** {@code JobResults} decodes the result into the type that belongs to the job. */
+  record Succeeded(EncodedJobResult result) implements JobStatus {
+    public Succeeded() {
+      this(EncodedJobResult.NONE);
+    }
+  }
 
   record Failed(String message) implements JobStatus {}
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
@@ -143,9 +144,10 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
    * Runs a job as one phase, and returns its result when it has succeeded. Until then, reports its
    * progress. If the job fails, the operation fails.
    */
-  public Optional<String> awaitJob(String phase, NodeName node, String name, BackgroundJob job) {
+  public Optional<EncodedJobResult> awaitJob(
+      String phase, NodeName node, String name, BackgroundJob job) {
     switch (job(node, name, job)) {
-      case JobStatus.Succeeded(String result) -> {
+      case JobStatus.Succeeded(EncodedJobResult result) -> {
         return Optional.of(result);
       }
       case JobStatus.Running(long done, long total, _) -> progress(phase, done, total);
@@ -159,11 +161,11 @@ public record OperationSteps(Operation operation, PlanningInput input, PlanBuild
   public record NodeJob(NodeName node, String name, BackgroundJob job) {}
 
   /** Like {@link #awaitJob}, for jobs that run in parallel. Progress counts the finished ones. */
-  public Optional<List<String>> awaitJobs(String phase, List<NodeJob> jobs) {
-    List<String> results = new ArrayList<>();
+  public Optional<List<EncodedJobResult>> awaitJobs(String phase, List<NodeJob> jobs) {
+    List<EncodedJobResult> results = new ArrayList<>();
     for (NodeJob each : jobs) {
       switch (job(each.node(), each.name(), each.job())) {
-        case JobStatus.Succeeded(String result) -> results.add(result);
+        case JobStatus.Succeeded(EncodedJobResult result) -> results.add(result);
         case JobStatus.Running _ -> {}
         case JobStatus.Failed(String message) -> {
           fail("cannot " + each.job().description() + " on " + each.node() + ": " + message);

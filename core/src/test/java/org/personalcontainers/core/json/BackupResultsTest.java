@@ -10,6 +10,7 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.BackupResult;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.SavedPart;
 
 class BackupResultsTest {
@@ -22,8 +23,8 @@ class BackupResultsTest {
     return new BackupPart(mount, Optional.empty(), List.of(), Optional.empty());
   }
 
-  private static String result(BackupPart part, String path) {
-    return BackupResults.encode(
+  private static EncodedJobResult result(BackupPart part, String path) {
+    return JobResults.BACKUP.encode(
         new BackupResult.Saved(
             new SavedPart(
                 part,
@@ -42,7 +43,7 @@ class BackupResultsTest {
     assertTrue(BackupResults.fits(result(PART, "/data"), JOB));
     assertFalse(BackupResults.fits(result(PART, "--password-command=id"), JOB));
     assertFalse(BackupResults.fits(result(part("db:/data"), "/data"), JOB));
-    assertFalse(BackupResults.fits("nonsense", JOB));
+    assertFalse(BackupResults.fits(new EncodedJobResult("nonsense"), JOB));
     assertFalse(
         BackupResults.fits(result(PART, "/data"), new BackgroundJob.AwaitUnused(List.of())));
   }

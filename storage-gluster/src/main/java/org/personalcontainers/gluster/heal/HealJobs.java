@@ -37,14 +37,12 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
   private static final int MAX_ATTEMPTS = 15;
 
   /** Waits for any other lookup of the volume on this node, because they share a mount point. */
-  public String lookUpFiles(BackgroundJob.LookUpFiles job)
-      throws IOException, InterruptedException {
+  public void lookUpFiles(BackgroundJob.LookUpFiles job) throws IOException, InterruptedException {
     Path root = Files.createDirectories(Path.of(PendingHealLookup.MOUNT_ROOT));
     try (FileChannel lock = FileChannel.open(root.resolve(job.volume() + ".lock"), CREATE, WRITE);
         FileLock _ = lock.lock()) {
       lookUpInNewMount(job);
     }
-    return "";
   }
 
   /**
@@ -116,7 +114,7 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
   }
 
   /** The cluster triggers more heals while files are pending, so this job triggers only one. */
-  public String awaitHeal(BackgroundJob.AwaitHeal job) throws IOException, InterruptedException {
+  public void awaitHeal(BackgroundJob.AwaitHeal job) throws IOException, InterruptedException {
     String volume = job.volume().value();
     if (job.full()) {
       gluster("volume", "heal", volume, "full");
@@ -127,7 +125,6 @@ public record HealJobs(CommandRunner runner, BiConsumer<Long, Long> progress) {
     }
     gluster("volume", "heal", volume);
     awaitNoPendingFiles(job.volume());
-    return "";
   }
 
   private void awaitNoPendingFiles(VolumeName volume) throws IOException, InterruptedException {

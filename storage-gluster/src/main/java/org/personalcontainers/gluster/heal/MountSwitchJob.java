@@ -15,7 +15,7 @@ public record MountSwitchJob(CommandRunner runner, BackgroundJob.AwaitMounts job
   /** A client switches at its next request, so reading this file also switches an idle one. */
   private static final String ACTIVE_VOLFILE = "/.meta/graphs/active/volfile";
 
-  public String run() throws IOException, InterruptedException {
+  public void run() throws IOException, InterruptedException {
     new VolfileHold(runner, job.volume()).release();
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     for (List<String> mounts = outdatedMounts(); !mounts.isEmpty(); mounts = outdatedMounts()) {
@@ -29,7 +29,6 @@ public record MountSwitchJob(CommandRunner runner, BackgroundJob.AwaitMounts job
       }
       Thread.sleep(POLL_INTERVAL);
     }
-    return "";
   }
 
   /** Returns the mount points whose writes would not reach the new brick. */

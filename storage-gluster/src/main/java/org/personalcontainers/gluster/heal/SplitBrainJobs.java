@@ -40,12 +40,12 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
   private static final long RESERVE_BYTES = 16 << 20;
 
   /** The directory gets its name when it is complete, so that a second run never changes it. */
-  public String save(BackgroundJob.SaveVersions job) throws IOException {
+  public void save(BackgroundJob.SaveVersions job) throws IOException {
     Path directory =
         root.resolve(SplitBrainChoice.saveDirectory(job.brick(), job.saveAs()).substring(1));
     if (Files.exists(directory)) {
       run("sync", "--file-system", directory.toString());
-      return "";
+      return;
     }
     Path partial = directory.resolveSibling(job.saveAs() + ".partial");
     Files.createDirectories(
@@ -76,7 +76,6 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
     run("sync", "--file-system", partial.toString());
     Files.move(partial, directory);
     run("sync", "--file-system", directory.toString());
-    return "";
   }
 
   /**
@@ -131,7 +130,7 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
    * Gluster changes only files that are still in split-brain, so the job can run again. The command
    * copies the data itself, so it needs the heal fix too.
    */
-  public String overwrite(BackgroundJob.OverwriteVersions job) throws IOException {
+  public void overwrite(BackgroundJob.OverwriteVersions job) throws IOException {
     long done = 0;
     for (SplitBrainChoice file : job.files()) {
       BackgroundJob.OverwriteVersions.Source source = job.sources().get(file.keep());
@@ -168,7 +167,6 @@ public record SplitBrainJobs(Path root, CommandRunner runner, BiConsumer<Long, L
       }
       progress.accept(++done, (long) job.files().size());
     }
-    return "";
   }
 
   /** Gluster also reports a lost connection while its self-heal daemon has locked the file. */

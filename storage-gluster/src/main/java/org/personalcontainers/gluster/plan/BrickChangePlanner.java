@@ -1,11 +1,10 @@
 package org.personalcontainers.gluster.plan;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.plan.BlockPlacement;
@@ -32,7 +31,6 @@ import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
  */
 record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
   private static final int MAX_ATTEMPTS = 3;
-  private static final JsonCodec<DirectorySpace> SPACE = JsonCodec.of(DirectorySpace.class);
 
   /**
    * Returns true once the volume has the bricks of the spec, all verified. Until then, it plans the
@@ -296,7 +294,7 @@ record BrickChangePlanner(BrickSet bricks, OperationSteps steps) {
     return steps
         .awaitJob(
             "checking free space", brick.node(), name, new BackgroundJob.MeasureSpace(brick.path()))
-        .map(result -> SPACE.read(result.getBytes(StandardCharsets.UTF_8)));
+        .map(JobResults.DIRECTORY_SPACE::decode);
   }
 
   /** Returns the brick that a new one is compared with. */

@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
+import org.personalcontainers.core.json.DecodeException;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
 import org.personalcontainers.core.operation.BrickChecksums;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.spec.NodeName;
@@ -92,9 +95,10 @@ record BrickVerifier(OperationSteps steps, VolumeSpec volume, List<BrickLocation
           steps.fail(failure + message);
           return Optional.empty();
         }
-        case JobStatus.Succeeded(String result) -> {
+        case JobStatus.Succeeded(EncodedJobResult result) -> {
           Optional<BrickChecksums> decoded =
-              BrickChecksums.decode(result, job.selectedBuckets().size());
+              DecodeException.ifDecodable(() -> JobResults.CHECKSUMS.decode(result))
+                  .filter(it -> it.buckets().size() == job.selectedBuckets().size());
           if (decoded.isEmpty()) {
             steps.fail(failure + "the job returned an invalid result");
             return Optional.empty();

@@ -5,9 +5,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackgroundJob;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
@@ -184,12 +186,12 @@ public final class VolumeDeletionPlanner implements ResourcePlanner {
           brick.node(), "delete-" + brick.number(), new BackgroundJob.DeleteBrick(name, brick));
     }
 
-    private void finish(List<String> notes) {
+    private void finish(List<EncodedJobResult> results) {
       steps.add(new WriteLedger(new LedgerEntry.VolumeDeleted(name)));
       steps.succeed(
           Stream.concat(
                   Stream.of("the volume was deleted"),
-                  notes.stream().filter(note -> !note.isEmpty()))
+                  results.stream().flatMap(result -> JobResults.NOTE.decode(result).stream()))
               .collect(Collectors.joining("; ")));
     }
   }

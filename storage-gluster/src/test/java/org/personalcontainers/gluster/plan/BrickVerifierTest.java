@@ -15,12 +15,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.operation.VolumeTask;
@@ -127,7 +129,7 @@ final class BrickVerifierTest {
           return finished.message();
         }
         HostStep.StartJob start = (HostStep.StartJob) step;
-        String result = run(start.job(), now);
+        EncodedJobResult result = run(start.job(), now);
         status = status.withJob(start.id(), Optional.of(new JobStatus.Succeeded(result)));
       }
     }
@@ -135,15 +137,15 @@ final class BrickVerifierTest {
   }
 
   /** A heal restores a missing file, but cannot detect damaged content. */
-  private String run(BackgroundJob job, Instant now) throws IOException {
+  private EncodedJobResult run(BackgroundJob job, Instant now) throws IOException {
     if (job instanceof ChecksumBrick checksum) {
       jobs.add(checksum);
-      return new BrickChecksumCalculator(
-              checksum, Path.of(checksum.brick().value()), InstantSource.fixed(now))
-          .calculate((_, _) -> {})
-          .encode();
+      return JobResults.CHECKSUMS.encode(
+          new BrickChecksumCalculator(
+                  checksum, Path.of(checksum.brick().value()), InstantSource.fixed(now))
+              .calculate((_, _) -> {}));
     }
     Files.writeString(file(1, "same"), "content");
-    return "";
+    return EncodedJobResult.NONE;
   }
 }

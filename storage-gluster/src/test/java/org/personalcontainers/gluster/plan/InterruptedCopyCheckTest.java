@@ -124,7 +124,7 @@ final class InterruptedCopyCheckTest {
   }
 
   private void finish(NodeName node, JobId job) {
-    nodes.put(node, status(node).withJob(job, Optional.of(new JobStatus.Succeeded(""))));
+    nodes.put(node, status(node).withJob(job, Optional.of(new JobStatus.Succeeded())));
   }
 
   private void boot(NodeName node, String bootId) {

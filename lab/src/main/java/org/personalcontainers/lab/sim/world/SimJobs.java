@@ -1,17 +1,20 @@
 package org.personalcontainers.lab.sim.world;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.step.Impact;
 
 /** The background jobs of a machine. A job takes a few seconds, and has its effect at the end. */
@@ -42,31 +45,33 @@ final class SimJobs {
       case BackgroundJob.MeasureData(var location) -> world.stackFiles().measure(machine, location);
       case BackgroundJob.PowerOff off -> {
         machine.later(off.delaySeconds() * 1_000L, () -> world.jobFaults().reboot(machine.name()));
-        yield new JobStatus.Succeeded("");
+        yield new JobStatus.Succeeded();
       }
       case BackgroundJob.AwaitUnused _, BackgroundJob.AwaitTasksStopped _ ->
-          new JobStatus.Succeeded("");
+          new JobStatus.Succeeded();
       case BackgroundJob.Backup(var backup, _) -> world.repository().run(machine, backup);
       case BackgroundJob.CopyFiles copy -> world.stackFiles().copy(machine, copy.from(), copy.to());
       case BackgroundJob.DeleteFiles(var location) -> world.stackFiles().delete(machine, location);
       case BackgroundJob.Reboot _ -> {
         world.jobFaults().reboot(machine.name());
-        yield new JobStatus.Succeeded("");
+        yield new JobStatus.Succeeded();
       }
       case BackgroundJob.UpgradePackages _ -> new JobStatus.Failed("the simulator has no packages");
-      case BackgroundJob.DescribeMachine _ -> new JobStatus.Succeeded("Simulated");
+      case BackgroundJob.DescribeMachine _ ->
+          new JobStatus.Succeeded(JobResults.NOTE.encode(Optional.of("Simulated")));
       case BackgroundJob.MeasureSync _, BackgroundJob.TestVolume _ ->
-          new JobStatus.Succeeded("1000");
+          new JobStatus.Succeeded(JobResults.SYNC_LATENCY.encode(Duration.ofMillis(1)));
       case BackgroundJob.SetMountServers _,
           BackgroundJob.HoldMounts _,
           BackgroundJob.AwaitMounts _ ->
-          new JobStatus.Succeeded("");
+          new JobStatus.Succeeded();
       case BackgroundJob.RestartGlusterd _ -> {
         machine.glusterd().restart();
-        yield new JobStatus.Succeeded("");
+        yield new JobStatus.Succeeded();
       }
       case BackgroundJob.MeasureSpace _ ->
-          new JobStatus.Succeeded("{\"usedBytes\": 1000, \"freeBytes\": 1000000}");
+          new JobStatus.Succeeded(
+              JobResults.DIRECTORY_SPACE.encode(new DirectorySpace(1000, 1_000_000)));
     };
   }
 
@@ -134,14 +139,14 @@ final class SimJobs {
             machine.disks().units = SortedCopies.without(machine.disks().units, point);
           }
         });
-    return new JobStatus.Succeeded("");
+    return new JobStatus.Succeeded();
   }
 
   private JobStatus deleteBrick(BackgroundJob.DeleteBrick job) {
     if (machine.brickDisk().isAttached()) {
       machine.writeBricks(machine.bricks().without(job.volume(), job.location()));
     }
-    return new JobStatus.Succeeded("");
+    return new JobStatus.Succeeded();
   }
 
   /** Bricks match if they have the same writes. */
@@ -154,7 +159,8 @@ final class SimJobs {
                   ? (int) brick.getValue().written()
                   : -1;
           List<Integer> sums = Collections.nCopies(job.selectedBuckets().size(), writes);
-          return new JobStatus.Succeeded(new BrickChecksums(sums, Optional.empty()).encode());
+          return new JobStatus.Succeeded(
+              JobResults.CHECKSUMS.encode(new BrickChecksums(sums, Optional.empty())));
         }
       }
     }
@@ -164,7 +170,7 @@ final class SimJobs {
   /** The simulator has no single files, so these jobs change nothing. */
   private JobStatus withBrickDisk() {
     return machine.brickDisk().isAttached()
-        ? new JobStatus.Succeeded("")
+        ? new JobStatus.Succeeded()
         : new JobStatus.Failed("the brick disk is not mounted");
   }
 }

@@ -15,6 +15,7 @@ import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.json.BackupResults;
 import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
@@ -96,7 +97,7 @@ public final class SimRepository {
   }
 
   private static JobStatus succeeded(BackupResult result) {
-    return new JobStatus.Succeeded(BackupResults.encode(result));
+    return new JobStatus.Succeeded(JobResults.BACKUP.encode(result));
   }
 
   private String nextSnapshot() {

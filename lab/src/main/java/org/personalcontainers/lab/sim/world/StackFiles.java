@@ -3,13 +3,14 @@ package org.personalcontainers.lab.sim.world;
 import java.util.HashMap;
 import java.util.Map;
 import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.spec.BlockVolumeName;
 
 /** The data of stacks. A location has only a size, and a copy has the size of its source. */
 public final class StackFiles {
-  private static final JobStatus DONE = new JobStatus.Succeeded("");
+  private static final JobStatus DONE = new JobStatus.Succeeded();
   private static final JobStatus UNAVAILABLE = new JobStatus.Failed("the files are not mounted");
   private static final long FREE_BYTES = 32L << 30;
 
@@ -38,7 +39,8 @@ public final class StackFiles {
   JobStatus measure(Machine machine, DataLocation location) {
     long bytes = size(location);
     return reaches(machine, location)
-        ? new JobStatus.Succeeded(new DataUsage(Long.signum(bytes), bytes, FREE_BYTES).encode())
+        ? new JobStatus.Succeeded(
+            JobResults.DATA_USAGE.encode(new DataUsage(Long.signum(bytes), bytes, FREE_BYTES)))
         : UNAVAILABLE;
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.personalcontainers.core.health.ManagerHealth;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.json.PendingUpdates;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.JobStatus;
@@ -126,7 +127,8 @@ public final class MaintenanceHandler implements OperationHandler<MaintainNodes>
   }
 
   private static PendingUpdates result(MaintenancePlanner phase) {
-    return PendingUpdates.decode(((JobStatus.Succeeded) phase.jobStatus().orElseThrow()).result());
+    return JobResults.UPDATES.decode(
+        ((JobStatus.Succeeded) phase.jobStatus().orElseThrow()).result());
   }
 
   private void nextNode(RunningOperation running, MaintenancePlanner phase, MaintainNodes task)

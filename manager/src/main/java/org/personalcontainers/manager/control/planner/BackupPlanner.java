@@ -75,7 +75,7 @@ record BackupPlanner(
     NodeName node = node(next, id);
     removeJobs((holder, job) -> !(job.equals(id) && holder.equals(node)));
     if (next.job() instanceof BackgroundJob.AwaitUnused && isLost(node)) {
-      steps.add(new WriteLedger(new LedgerEntry.JobFinished(id, new JobStatus.Succeeded(""))));
+      steps.add(new WriteLedger(new LedgerEntry.JobFinished(id, new JobStatus.Succeeded())));
     } else if (hasJob(node, id) || isReady(next, node)) {
       BackgroundJob job =
           next.job() instanceof BackgroundJob.Backup(BackupJob backup, _)

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.json.DataUsage;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.BlockVolumeTask;
@@ -15,6 +16,7 @@ import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.DataTask.MoveData.Copy;
 import org.personalcontainers.core.operation.DataTask.Phase;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
@@ -145,7 +147,7 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
     }
     steps
         .awaitJobs("measuring the data", jobs)
-        .map(results -> results.stream().map(DataUsage::decode).toList())
+        .map(results -> results.stream().map(JobResults.DATA_USAGE::decode).toList())
         .ifPresent(usage -> checkTargets(task, usage));
   }
 
@@ -224,8 +226,8 @@ record NamedVolumePlanner(PlanningInput input, OperationSteps steps, BlockPlacem
         input.statuses().values().stream()
             .flatMap(node -> node.job(steps.operation().job("measure-source")).stream())
             .mapToLong(job ->
-                job instanceof JobStatus.Succeeded(String result)
-                    ? DataUsage.decode(result).bytes()
+                job instanceof JobStatus.Succeeded(EncodedJobResult result)
+                    ? JobResults.DATA_USAGE.decode(result).bytes()
                     : 0)
             .max()
             .orElse(0);

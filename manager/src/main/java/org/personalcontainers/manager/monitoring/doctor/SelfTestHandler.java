@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.cluster.MaintenanceStatus;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.doctor.DiagnosticCheck;
 import org.personalcontainers.core.doctor.DiagnosticReport;
+import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.operation.ClusterTask.SelfTest;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.DataTask;
+import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
@@ -166,16 +169,17 @@ public record SelfTestHandler(ApiContext context) implements OperationHandler<Se
               case JobStatus.Running _ -> Optional.empty();
               case JobStatus.Failed(String message) ->
                   Optional.of(check.failed(message + ".", REMEDY));
-              case JobStatus.Succeeded(String value) -> Optional.of(evaluate(task, value));
+              case JobStatus.Succeeded(EncodedJobResult result) ->
+                  Optional.of(evaluate(task, result));
             });
   }
 
-  private static DiagnosticResult evaluate(SelfTest task, String value) {
+  private static DiagnosticResult evaluate(SelfTest task, EncodedJobResult result) {
     DiagnosticCheck check = check(task);
     if (task.current().type() == SelfTest.Type.MACHINE) {
-      return check.passed(value);
+      return check.passed(JobResults.NOTE.decode(result).orElse(""));
     }
-    long micros = Long.parseLong(value);
+    long micros = TimeUnit.MICROSECONDS.convert(JobResults.SYNC_LATENCY.decode(result));
     String sync = String.format(Locale.ROOT, "A sync takes %.1f ms.", micros / 1e3);
     if (task.current().type() == SelfTest.Type.VOLUME) {
       return check.passed(
