@@ -26,6 +26,7 @@ import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.workload.CertificateList;
+import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.api.workload.SecretList;
 import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.api.workload.WorkloadApi;
@@ -74,7 +75,7 @@ record CompletionNames(CliConsole console, List<String> args, List<String> posit
 
   List<String> secrets() {
     return query(
-        WorkloadApi.LIST_SECRETS, all -> all.secrets().stream().map(SecretList.Secret::name));
+        SecretApi.LIST_SECRETS, all -> all.secrets().stream().map(SecretList.Secret::name));
   }
 
   List<String> users() {

@@ -456,4 +456,12 @@ public final class Restic {
     }
     return text;
   }
+
+  public void requireSnapshots(Stream<String> ids) throws IOException {
+    List<String> found = snapshotIds();
+    Optional<String> missing = ids.filter(snapshot -> !found.contains(snapshot)).findFirst();
+    if (missing.isPresent()) {
+      throw new IOException("snapshot " + missing.get() + " is not in the repository");
+    }
+  }
 }

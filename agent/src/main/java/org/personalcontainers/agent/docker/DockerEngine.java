@@ -508,26 +508,4 @@ public final class DockerEngine implements DockerDaemon {
   public DaemonResult remove(StackName name) {
     return stacks.remove(name);
   }
-
-  /**
-   * Forces a new cluster on a swarm manager, but only while Docker reports that there is no leader.
-   */
-  private record SwarmQuorumRecovery(DockerApiClient api) {
-    private static final String NO_LEADER = "does not have a leader";
-
-    DaemonResult force(String listenAddress, IpAddress advertise) {
-      ObjectNode request =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("ListenAddr", listenAddress)
-              .put("AdvertiseAddr", advertise.value())
-              .put("ForceNewCluster", true);
-      DockerApiResponse swarm = api.get("/swarm");
-      return DockerResults.from(
-          swarm instanceof DockerApiResponse.Failed(_, String message)
-                  && message.contains(NO_LEADER)
-              ? api.post("/swarm/init", request)
-              : swarm);
-    }
-  }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.FileTransfers;
-import org.personalcontainers.core.api.workload.WorkloadApi;
+import org.personalcontainers.core.api.workload.StackFileApi;
 
 /** Unpacks a path of a mount into a temporary directory, and then moves the files into place. */
 record ArchiveDownload(RemotePath source) {
@@ -77,7 +77,7 @@ record ArchiveDownload(RemotePath source) {
           .cli()
           .client()
           .download(
-              source.call(WorkloadApi.DOWNLOAD_STACK_FILE).with(ApiParameters.ARCHIVE, true),
+              source.call(StackFileApi.DOWNLOAD_STACK_FILE).with(ApiParameters.ARCHIVE, true),
               counting);
       counting.close();
       tar.await();

@@ -12,7 +12,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.workload.FileTransfers;
-import org.personalcontainers.core.api.workload.WorkloadApi;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
@@ -82,7 +82,7 @@ public final class CopyCommand {
     Optional<String> wait =
         remote
             .cli()
-            .send(remote.call(WorkloadApi.PREPARE_MOUNT).withBody(space).dryRun())
+            .send(remote.call(StackFileApi.PREPARE_MOUNT).withBody(space).dryRun())
             .waitingFor();
     return remote
         .cli()

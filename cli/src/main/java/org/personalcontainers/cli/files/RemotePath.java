@@ -14,7 +14,7 @@ import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.FileTransfers;
-import org.personalcontainers.core.api.workload.WorkloadApi;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.spec.StackName;
 
 /** A path in a mount of a stack, whose volume stays attached while it is in use. */
@@ -54,7 +54,7 @@ public record RemotePath(Invocation cli, StackName stack, String path) {
   }
 
   private Optional<String> send(FileTransfers.Space space) {
-    return cli.send(call(WorkloadApi.PREPARE_MOUNT).withBody(space)).waitingFor();
+    return cli.send(call(StackFileApi.PREPARE_MOUNT).withBody(space)).waitingFor();
   }
 
   private void renew() {

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.FileTransfers;
-import org.personalcontainers.core.api.workload.WorkloadApi;
+import org.personalcontainers.core.api.workload.StackFileApi;
 
 /** Sends the content of an upload that has begun. */
 public record UploadSender(RemotePath target, FileTransfers.Upload upload, CopyProgress progress) {
@@ -15,7 +15,7 @@ public record UploadSender(RemotePath target, FileTransfers.Upload upload, CopyP
     long sent = 0;
     for (byte[] chunk; (chunk = content.next()) != null; ) {
       var call =
-          at(WorkloadApi.WRITE_FILE_UPLOAD.with(ApiParameters.STACK, target.stack()), sent)
+          at(StackFileApi.WRITE_FILE_UPLOAD.with(ApiParameters.STACK, target.stack()), sent)
               .withBody(chunk);
       long end = sent + chunk.length;
       // The node waits for some seconds before it declines a chunk.
@@ -29,7 +29,7 @@ public record UploadSender(RemotePath target, FileTransfers.Upload upload, CopyP
 
   /** Returns when the files are on the disk. */
   public void finish(long size) {
-    var finish = at(target.call(WorkloadApi.FINISH_FILE_UPLOAD), size);
+    var finish = at(target.call(StackFileApi.FINISH_FILE_UPLOAD), size);
     do {
       progress.show("Writing the files to the disk");
     } while (!target.cli().send(finish).done());

@@ -33,6 +33,7 @@ import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.api.workload.PushedImage;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.image.ImageReference;
@@ -86,7 +87,7 @@ public final class ImportFlow {
   }
 
   private ImportMessages.Status status() {
-    return cli.send(WorkloadApi.GET_IMPORT.with(ApiParameters.STACK, stack));
+    return cli.send(StackFileApi.GET_IMPORT.with(ApiParameters.STACK, stack));
   }
 
   private void report(String step) {
@@ -116,7 +117,7 @@ public final class ImportFlow {
           .withHint("choose another name with --name");
     }
     if (isPending && !cli.isDryRun()) {
-      cli.send(call(WorkloadApi.RESUME_IMPORT, attempt));
+      cli.send(call(StackFileApi.RESUME_IMPORT, attempt));
       marker.ifPresent(it -> restartSource(name(it)));
     }
     ImportPlan plan = ImportPlan.of(project, stack, cli);
@@ -141,7 +142,7 @@ public final class ImportFlow {
   private void preview(ImportPlan plan, boolean isResumed) {
     DeployStackResult preview =
         cli.send(
-            call(WorkloadApi.BEGIN_IMPORT, attempt)
+            call(StackFileApi.BEGIN_IMPORT, attempt)
                 .withBody(plan.request(plan.images().planned(), cli.console()))
                 .dryRun());
     plan.requireStorage(preview);
@@ -198,7 +199,7 @@ public final class ImportFlow {
     while (true) {
       Map<String, ImageReference> images = plan.images().push(uploader, unavailable, pushed);
       cli.send(
-          call(WorkloadApi.BEGIN_IMPORT, attempt).withBody(plan.request(images, cli.console())));
+          call(StackFileApi.BEGIN_IMPORT, attempt).withBody(plan.request(images, cli.console())));
       SortedMap<String, String> errors = awaitPulls();
       if (errors.isEmpty()) {
         return images;
@@ -281,7 +282,7 @@ public final class ImportFlow {
       throw undo(e, marker, false);
     }
     try {
-      cli.send(call(WorkloadApi.FINISH_IMPORT, attempt));
+      cli.send(call(StackFileApi.FINISH_IMPORT, attempt));
       return path;
     } catch (CliException e) {
       throw undo(e, marker, true);
@@ -296,7 +297,7 @@ public final class ImportFlow {
   private CliException undo(CliException cause, String marker, boolean mayBeFinished) {
     try {
       if (mayBeFinished) {
-        cli.send(call(WorkloadApi.RESUME_IMPORT, newAttempt()));
+        cli.send(call(StackFileApi.RESUME_IMPORT, newAttempt()));
       }
       restartSource(marker);
       return cause.withHint("The app runs on the source again. To continue, repeat the command.");

@@ -17,7 +17,7 @@ import org.personalcontainers.cli.files.UploadSender;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.FileTransfers;
 import org.personalcontainers.core.api.workload.ImportMessages;
-import org.personalcontainers.core.api.workload.WorkloadApi;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.DatabaseScripts;
 import org.personalcontainers.core.compose.PendingImport;
@@ -57,7 +57,7 @@ record MountCopier(Invocation cli, SourceProject project, StackName stack, Pendi
   /** A client sends one request at a time, so the replies need their own. */
   private void passReplies(FileTransfers.Upload upload, Process rsync) {
     var read =
-        WorkloadApi.READ_IMPORT_UPLOAD
+        StackFileApi.READ_IMPORT_UPLOAD
             .with(ApiParameters.STACK, stack)
             .with(ApiParameters.NODE, upload.node())
             .with(ApiParameters.UPLOAD, upload.id());
@@ -120,7 +120,7 @@ record MountCopier(Invocation cli, SourceProject project, StackName stack, Pendi
   private FileTransfers.Upload begin(MountCopy copy, ImportMessages.Copy request) {
     return cli.send(
         target(copy)
-            .call(WorkloadApi.BEGIN_IMPORT_UPLOAD)
+            .call(StackFileApi.BEGIN_IMPORT_UPLOAD)
             .withBody(request)
             .with(ApiParameters.IMPORT_SOURCE, attempt.source())
             .with(ApiParameters.IMPORT_ATTEMPT, attempt.attempt()));

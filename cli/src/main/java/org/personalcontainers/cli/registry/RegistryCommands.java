@@ -16,7 +16,7 @@ import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.RegistryList;
-import org.personalcontainers.core.api.workload.WorkloadApi;
+import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.spec.InvalidValueException;
 
@@ -74,7 +74,7 @@ public final class RegistryCommands {
     // Fails before the password prompt if there is no cluster.
     ApiClient client = cli.client();
     var request =
-        WorkloadApi.REGISTRY_LOGIN
+        SecretApi.REGISTRY_LOGIN
             .call(readLogin(registry, cli))
             .with(ApiParameters.REGISTRY, registry);
     client.send(dryRun ? request.dryRun() : request);
@@ -116,7 +116,7 @@ public final class RegistryCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    RegistryList response = cli.send(WorkloadApi.LIST_REGISTRIES);
+    RegistryList response = cli.send(SecretApi.LIST_REGISTRIES);
     var rows = TextTable.builder("REGISTRY", "USERNAME", "UPDATED", "UPDATED BY");
     for (RegistryList.Registry registry : response.registries()) {
       rows.add(
@@ -143,7 +143,7 @@ public final class RegistryCommands {
   private static ExitCode logout(Invocation cli) {
     RegistryHost registry = registry(cli);
     boolean dryRun = cli.isDryRun();
-    var request = WorkloadApi.REGISTRY_LOGOUT.with(ApiParameters.REGISTRY, registry);
+    var request = SecretApi.REGISTRY_LOGOUT.with(ApiParameters.REGISTRY, registry);
     cli.sendOrPreview(request);
     String message = (dryRun ? "Would log out of " : "Logged out of ") + registry + ".";
     return cli.printMessage("registry", registry.value(), message);

@@ -13,10 +13,10 @@ import org.personalcontainers.cli.stack.StackProgressWatcher;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.control.ApplySpecResult.Outcome;
+import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.api.workload.SecretList;
 import org.personalcontainers.core.api.workload.SetSecretRequest;
 import org.personalcontainers.core.api.workload.SetSecretResult;
-import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 
@@ -33,7 +33,7 @@ record SecretChangeFlow(Invocation cli) {
     SecretName name = parseName(cli);
     return SecretInput.isRandom(cli)
         ? createRandom(name, cli)
-        : execute(name, WorkloadApi.SET_SECRET.with(ApiParameters.SECRET, name), cli);
+        : execute(name, SecretApi.SET_SECRET.with(ApiParameters.SECRET, name), cli);
   }
 
   /** The manager rejects the request if the secret exists, so no confirmation is needed. */
@@ -41,7 +41,7 @@ record SecretChangeFlow(Invocation cli) {
     SetSecretRequest request = SecretInput.readRequest(name.value(), cli);
     return new SecretChangeFlow(cli)
         .send(
-            WorkloadApi.SET_SECRET
+            SecretApi.SET_SECRET
                 .call(request)
                 .with(ApiParameters.SECRET, name)
                 .with(ApiParameters.CREATE_ONLY, true));
@@ -49,7 +49,7 @@ record SecretChangeFlow(Invocation cli) {
 
   static ExitCode rotate(Invocation cli) {
     SecretName name = parseName(cli);
-    return execute(name, WorkloadApi.ROTATE_SECRET.with(ApiParameters.SECRET, name), cli);
+    return execute(name, SecretApi.ROTATE_SECRET.with(ApiParameters.SECRET, name), cli);
   }
 
   /**
@@ -74,7 +74,7 @@ record SecretChangeFlow(Invocation cli) {
     if (cli.isDryRun() || cli.isSet(CliOptions.YES)) {
       return true;
     }
-    return cli.send(WorkloadApi.LIST_SECRETS).secrets().stream()
+    return cli.send(SecretApi.LIST_SECRETS).secrets().stream()
         .filter(secret -> secret.name().equals(name) && overwrites.getAsBoolean())
         .findFirst()
         .map(secret -> cli.confirm(question(secret)))

@@ -14,8 +14,8 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.api.workload.SecretList;
-import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
 
@@ -59,7 +59,7 @@ public final class SecretCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    SecretList response = cli.send(WorkloadApi.LIST_SECRETS);
+    SecretList response = cli.send(SecretApi.LIST_SECRETS);
     var rows = TextTable.builder("NAME", "UPDATED", "USER", "VERSION", "USED BY");
     for (SecretList.Secret secret : response.secrets()) {
       rows.add(listRow(secret));
@@ -106,7 +106,7 @@ public final class SecretCommands {
 
   private static ExitCode remove(Invocation cli) {
     SecretName name = SecretChangeFlow.parseName(cli);
-    ApiCall<NoBody, NoBody> request = WorkloadApi.REMOVE_SECRET.with(ApiParameters.SECRET, name);
+    ApiCall<NoBody, NoBody> request = SecretApi.REMOVE_SECRET.with(ApiParameters.SECRET, name);
     if (cli.isDryRun()) {
       cli.send(request.dryRun());
       return printRemoval(name, "would be removed", cli);

@@ -25,8 +25,8 @@ import org.personalcontainers.cli.user.UserOptions;
 import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.workload.SourceApi;
 import org.personalcontainers.core.api.workload.SourceList;
-import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.spec.GitUrl;
 import org.personalcontainers.core.spec.SourceName;
@@ -98,7 +98,7 @@ public final class SourceCommands {
             cli.option(USERNAME).map(user -> login(user, cli.console())),
             cli.option(CA_FILE).map(SourceCommands::readFile));
     SourceList.Source source =
-        cli.sendOrPreview(WorkloadApi.SET_SOURCE.call(request).with(ApiParameters.SOURCE, name));
+        cli.sendOrPreview(SourceApi.SET_SOURCE.call(request).with(ApiParameters.SOURCE, name));
     if (source.publicKey().isPresent() && !hadKey) {
       return cli.print(
           source,
@@ -149,7 +149,7 @@ public final class SourceCommands {
   }
 
   private static ExitCode list(Invocation cli) {
-    SourceList list = cli.send(WorkloadApi.LIST_SOURCES);
+    SourceList list = cli.send(SourceApi.LIST_SOURCES);
     ExitCode result = cli.print(list, SourceTables.of(list.sources()));
     list.sources().forEach(source -> SourceTables.problems(source).forEach(cli::warn));
     return result;
@@ -168,7 +168,7 @@ public final class SourceCommands {
         .runs(cli ->
             awaitPoll(
                 cli.sendOrPreview(
-                    WorkloadApi.SYNC_SOURCE
+                    SourceApi.SYNC_SOURCE
                         .call(new SourceList.SyncRequest(cli.isSet(FORCE)))
                         .with(ApiParameters.SOURCE, name(cli))),
                 cli));
@@ -182,7 +182,7 @@ public final class SourceCommands {
         .argument("NAME", "Source name")
         .argument("STACK", "Stack name")
         .add(CliOptions.dryRun(), CliOptions.noWait())
-        .runs(cli -> awaitPoll(sendForStack(WorkloadApi.ATTACH_STACK, cli), cli));
+        .runs(cli -> awaitPoll(sendForStack(SourceApi.ATTACH_STACK, cli), cli));
   }
 
   private static CliCommand detachCommand() {
@@ -197,7 +197,7 @@ public final class SourceCommands {
   }
 
   private static ExitCode detach(Invocation cli) {
-    sendForStack(WorkloadApi.DETACH_STACK, cli);
+    sendForStack(SourceApi.DETACH_STACK, cli);
     return cli.printMessage(
         "stack",
         cli.argument(1),
@@ -223,7 +223,7 @@ public final class SourceCommands {
             UserOptions.remove(
                 "Source",
                 cli.argument(0),
-                WorkloadApi.REMOVE_SOURCE.with(ApiParameters.SOURCE, name(cli)),
+                SourceApi.REMOVE_SOURCE.with(ApiParameters.SOURCE, name(cli)),
                 cli));
   }
 
@@ -271,7 +271,7 @@ public final class SourceCommands {
   }
 
   private static Optional<SourceList.Source> find(SourceName name, Invocation cli) {
-    return cli.send(WorkloadApi.LIST_SOURCES).sources().stream()
+    return cli.send(SourceApi.LIST_SOURCES).sources().stream()
         .filter(it -> it.name().equals(name))
         .findFirst();
   }

@@ -47,6 +47,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.UnknownOutcomeException;
 import org.personalcontainers.manager.storage.backup.BackupRecords;
 import org.personalcontainers.manager.storage.backup.BackupService;
+import org.personalcontainers.manager.storage.backup.BackupSetupService;
 import org.personalcontainers.manager.workload.deploy.StackDeployer;
 
 /**
@@ -83,7 +84,7 @@ final class BackupSimulationTest {
             new TreeMap<>(),
             Optional.of(SimRepository.KEY.value()));
     cluster.request(api ->
-        new BackupService(api)
+        new BackupSetupService(api)
             .setUp(ADMIN, new BackupMessages.Setup(credentials, false, TimeZoneName.UTC)));
     deploy(cluster, SHOP);
     deploy(cluster, WIKI);

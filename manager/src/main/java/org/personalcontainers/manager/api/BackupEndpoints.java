@@ -12,6 +12,7 @@ import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.storage.backup.BackupBrowser;
 import org.personalcontainers.manager.storage.backup.BackupService;
+import org.personalcontainers.manager.storage.backup.BackupSetupService;
 import org.personalcontainers.manager.storage.backup.ClusterRestorer;
 import org.personalcontainers.transport.http.ServerResponse;
 
@@ -19,13 +20,14 @@ import org.personalcontainers.transport.http.ServerResponse;
 record BackupEndpoints(ApiContext context) {
   List<ApiRoute> all() {
     BackupService backups = new BackupService(context);
+    BackupSetupService setup = new BackupSetupService(context);
     return List.of(
         ApiRoute.of(
             StorageApi.GET_BACKUP_STATUS,
             request -> backups.status(request.isSet(ApiParameters.COVERAGE))),
-        ApiRoute.of(StorageApi.SET_UP_BACKUPS, backups::setUp),
-        ApiRoute.of(StorageApi.READ_BACKUP_CREDENTIALS, backups::credentials),
-        ApiRoute.of(StorageApi.CHANGE_BACKUP_PASSWORD, backups::changePassword),
+        ApiRoute.of(StorageApi.SET_UP_BACKUPS, setup::setUp),
+        ApiRoute.of(StorageApi.READ_BACKUP_CREDENTIALS, setup::credentials),
+        ApiRoute.of(StorageApi.CHANGE_BACKUP_PASSWORD, setup::changePassword),
         ApiRoute.of(
             StorageApi.LIST_BACKUPS,
             request -> backups.list(request.isSet(ApiParameters.ALL_CLUSTERS))),
@@ -52,7 +54,7 @@ record BackupEndpoints(ApiContext context) {
         ApiRoute.of(
             StorageApi.RESUME_CLUSTER,
             request -> {
-              backups.resume(request);
+              setup.resume(request);
               return NoBody.INSTANCE;
             }));
   }

@@ -3,7 +3,7 @@ package org.personalcontainers.manager.api;
 import java.util.List;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
-import org.personalcontainers.core.api.workload.WorkloadApi;
+import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.workload.registry.RegistryLogins;
@@ -13,12 +13,12 @@ record RegistryEndpoints(ApiContext context) {
   List<ApiRoute> all() {
     RegistryLogins logins = new RegistryLogins(context);
     return List.of(
-        ApiRoute.of(WorkloadApi.LIST_REGISTRIES, _ -> logins.list()),
+        ApiRoute.of(SecretApi.LIST_REGISTRIES, _ -> logins.list()),
         ApiRoute.of(
-            WorkloadApi.REGISTRY_LOGIN,
+            SecretApi.REGISTRY_LOGIN,
             (request, login) -> logins.login(registry(request), login, request)),
         ApiRoute.of(
-            WorkloadApi.REGISTRY_LOGOUT,
+            SecretApi.REGISTRY_LOGOUT,
             request -> {
               logins.logout(registry(request), request);
               return NoBody.INSTANCE;

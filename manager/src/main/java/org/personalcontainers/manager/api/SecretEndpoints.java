@@ -8,10 +8,10 @@ import java.util.Optional;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.NoBody;
+import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.api.workload.SecretList;
 import org.personalcontainers.core.api.workload.SetSecretRequest;
 import org.personalcontainers.core.api.workload.SetSecretResult;
-import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.manager.control.request.ApiContext;
@@ -25,10 +25,10 @@ record SecretEndpoints(ApiContext context) {
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(WorkloadApi.LIST_SECRETS, this::secrets),
-        ApiRoute.of(WorkloadApi.SET_SECRET, this::set),
-        ApiRoute.of(WorkloadApi.ROTATE_SECRET, this::rotate),
-        ApiRoute.of(WorkloadApi.REMOVE_SECRET, this::remove));
+        ApiRoute.of(SecretApi.LIST_SECRETS, this::secrets),
+        ApiRoute.of(SecretApi.SET_SECRET, this::set),
+        ApiRoute.of(SecretApi.ROTATE_SECRET, this::rotate),
+        ApiRoute.of(SecretApi.REMOVE_SECRET, this::remove));
   }
 
   private SecretList secrets(ApiRequest apiRequest) {

@@ -5,6 +5,8 @@ import static org.personalcontainers.core.api.ApiParameters.STACK;
 
 import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoint;
+import org.personalcontainers.core.api.workload.SourceApi;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.manager.workload.source.SourceService;
 
@@ -19,7 +21,7 @@ record SourceEndpoints(SourceService sources) {
           WorkloadApi.CREATE_APP,
           WorkloadApi.DEPLOY_APP,
           WorkloadApi.UPDATE_APP,
-          WorkloadApi.BEGIN_IMPORT,
+          StackFileApi.BEGIN_IMPORT,
           WorkloadApi.UPLOAD_BIND_SOURCE,
           WorkloadApi.UPDATE_STACK_IMAGES,
           WorkloadApi.SCALE_STACK,
@@ -28,21 +30,21 @@ record SourceEndpoints(SourceService sources) {
 
   List<ApiRoute> all() {
     return List.of(
-        ApiRoute.of(WorkloadApi.LIST_SOURCES, _ -> sources.list()),
+        ApiRoute.of(SourceApi.LIST_SOURCES, _ -> sources.list()),
         ApiRoute.of(
-            WorkloadApi.SET_SOURCE,
+            SourceApi.SET_SOURCE,
             (request, body) -> sources.set(request, request.path(SOURCE), body)),
         ApiRoute.of(
-            WorkloadApi.SYNC_SOURCE,
+            SourceApi.SYNC_SOURCE,
             (request, body) -> sources.sync(request, request.path(SOURCE), body.force())),
         ApiRoute.of(
-            WorkloadApi.ATTACH_STACK,
+            SourceApi.ATTACH_STACK,
             request -> sources.attach(request, request.path(SOURCE), request.path(STACK))),
         ApiRoute.of(
-            WorkloadApi.DETACH_STACK,
+            SourceApi.DETACH_STACK,
             request -> sources.detach(request, request.path(SOURCE), request.path(STACK))),
         ApiRoute.of(
-            WorkloadApi.REMOVE_SOURCE, request -> sources.remove(request, request.path(SOURCE))));
+            SourceApi.REMOVE_SOURCE, request -> sources.remove(request, request.path(SOURCE))));
   }
 
   /**

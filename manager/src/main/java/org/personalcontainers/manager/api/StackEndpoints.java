@@ -18,6 +18,7 @@ import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.api.workload.RestartStackRequest;
 import org.personalcontainers.core.api.workload.ScaleStackRequest;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.api.workload.StackPasswordList;
 import org.personalcontainers.core.api.workload.WorkloadApi;
@@ -79,10 +80,10 @@ record StackEndpoints(
         ApiRoute.of(
             WorkloadApi.UPLOAD_BIND_SOURCE,
             (apiRequest, piece) -> uploads.upload(apiRequest.path(STACK), piece, apiRequest)),
-        ApiRoute.of(WorkloadApi.GET_IMPORT, request -> composeImport(request).status()),
-        ApiRoute.of(WorkloadApi.BEGIN_IMPORT, this::beginImport),
-        ApiRoute.of(WorkloadApi.RESUME_IMPORT, request -> composeImport(request).resume(request)),
-        ApiRoute.of(WorkloadApi.FINISH_IMPORT, request -> composeImport(request).finish(request)),
+        ApiRoute.of(StackFileApi.GET_IMPORT, request -> composeImport(request).status()),
+        ApiRoute.of(StackFileApi.BEGIN_IMPORT, this::beginImport),
+        ApiRoute.of(StackFileApi.RESUME_IMPORT, request -> composeImport(request).resume(request)),
+        ApiRoute.of(StackFileApi.FINISH_IMPORT, request -> composeImport(request).finish(request)),
         ApiRoute.of(WorkloadApi.ROLLBACK_STACK, this::rollback),
         ApiRoute.of(WorkloadApi.STOP_STACK, this::stop),
         ApiRoute.of(WorkloadApi.START_STACK, this::start),

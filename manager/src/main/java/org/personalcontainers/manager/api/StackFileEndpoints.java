@@ -5,6 +5,7 @@ import static org.personalcontainers.core.api.ApiParameters.STACK;
 import java.util.List;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.FileTransfers;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.manager.workload.deploy.ComposeImport;
 import org.personalcontainers.manager.workload.files.StackFileRelay;
@@ -15,37 +16,37 @@ record StackFileEndpoints(StackFileRelay relay, VolumePreparation volumes) {
   List<ApiRoute> all() {
     return List.of(
         ApiRoute.of(
-            WorkloadApi.PREPARE_MOUNT,
+            StackFileApi.PREPARE_MOUNT,
             (request, space) ->
                 volumes.prepare(request, request.path(STACK), path(request), space)),
         ApiRoute.of(
-            WorkloadApi.LIST_STACK_FILES,
+            StackFileApi.LIST_STACK_FILES,
             request -> relay.list(request.path(STACK), path(request))),
         new ApiRoute(
-            WorkloadApi.DOWNLOAD_STACK_FILE,
+            StackFileApi.DOWNLOAD_STACK_FILE,
             request ->
                 relay.download(
                     request, request.path(STACK), path(request), request::isStillAuthorized)),
         ApiRoute.of(
-            WorkloadApi.DELETE_STACK_FILE,
+            StackFileApi.DELETE_STACK_FILE,
             request -> relay.delete(request, request.path(STACK), path(request))),
         ApiRoute.of(
             WorkloadApi.BEGIN_FILE_UPLOAD,
             (request, upload) -> relay.begin(request.path(STACK), path(request), upload)),
         ApiRoute.of(
-            WorkloadApi.BEGIN_IMPORT_UPLOAD,
+            StackFileApi.BEGIN_IMPORT_UPLOAD,
             (request, copy) ->
                 relay.beginImport(
                     request.path(STACK), path(request), ComposeImport.required(request), copy)),
         ApiRoute.of(
-            WorkloadApi.READ_IMPORT_UPLOAD,
+            StackFileApi.READ_IMPORT_UPLOAD,
             request -> relay.read(request.path(STACK), upload(request))),
         ApiRoute.ofBytes(
-            WorkloadApi.WRITE_FILE_UPLOAD,
+            StackFileApi.WRITE_FILE_UPLOAD,
             (request, chunk) ->
                 relay.write(request.path(STACK), upload(request), offset(request), chunk)),
         ApiRoute.of(
-            WorkloadApi.FINISH_FILE_UPLOAD,
+            StackFileApi.FINISH_FILE_UPLOAD,
             request ->
                 relay.finish(
                     request,

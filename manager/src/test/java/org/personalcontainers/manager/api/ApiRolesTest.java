@@ -23,6 +23,8 @@ import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.api.index.ApiEndpoints;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
+import org.personalcontainers.core.api.workload.SecretApi;
+import org.personalcontainers.core.api.workload.SourceApi;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 import org.personalcontainers.transport.http.ServerRequest;
@@ -351,11 +353,11 @@ class ApiRolesTest {
             WorkloadApi.PUSH_IMAGE,
             WorkloadApi.PUSH_IMAGE_CHUNK,
             WorkloadApi.SEND_EXEC_INPUT,
-            WorkloadApi.SET_SECRET,
-            WorkloadApi.ROTATE_SECRET,
-            WorkloadApi.REMOVE_SECRET,
-            WorkloadApi.SYNC_SOURCE,
-            WorkloadApi.LIST_REGISTRIES),
+            SecretApi.SET_SECRET,
+            SecretApi.ROTATE_SECRET,
+            SecretApi.REMOVE_SECRET,
+            SourceApi.SYNC_SOURCE,
+            SecretApi.LIST_REGISTRIES),
         ApiEndpoints.all().stream()
             .filter(endpoint -> endpoint.role().equals(Optional.of(UserRole.DEPLOYER)))
             .filter(endpoint -> !endpoint.isPathParameter(ApiParameters.STACK))

@@ -11,6 +11,9 @@ import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.api.storage.StorageApi;
+import org.personalcontainers.core.api.workload.SecretApi;
+import org.personalcontainers.core.api.workload.SourceApi;
+import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 
 /**
@@ -44,6 +47,9 @@ public final class ApiEndpoints {
             MonitoringApi.class,
             StorageApi.class,
             WorkloadApi.class,
+            StackFileApi.class,
+            SecretApi.class,
+            SourceApi.class,
             AccessApi.class)
         .flatMap(subject -> Arrays.stream(subject.getFields()))
         .toList();

@@ -1,7 +1,6 @@
 package org.personalcontainers.core.api.workload;
 
 import static org.personalcontainers.core.api.ApiEndpoint.declare;
-import static org.personalcontainers.core.api.ApiParameters.CREATE_ONLY;
 import static org.personalcontainers.core.api.ApiParameters.DOMAIN;
 import static org.personalcontainers.core.api.ApiParameters.DRY_RUN;
 import static org.personalcontainers.core.api.ApiParameters.EXEC_SESSION;
@@ -12,8 +11,6 @@ import static org.personalcontainers.core.api.ApiParameters.LOG_FAILED;
 import static org.personalcontainers.core.api.ApiParameters.LOG_SERVICE;
 import static org.personalcontainers.core.api.ApiParameters.LOG_SINCE;
 import static org.personalcontainers.core.api.ApiParameters.LOG_TAIL;
-import static org.personalcontainers.core.api.ApiParameters.REGISTRY;
-import static org.personalcontainers.core.api.ApiParameters.SECRET;
 import static org.personalcontainers.core.api.ApiParameters.STACK;
 import static org.personalcontainers.core.api.ApiParameters.STACK_REVISION;
 import static org.personalcontainers.core.api.ApiParameters.WAIT;
@@ -28,7 +25,7 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppSpec;
 
-/** The endpoints for stacks, apps, images, secrets and Git sources. */
+/** The endpoints for stacks, apps, images and certificates. */
 public final class WorkloadApi {
   public static final ApiEndpoint<NoBody, StackList> LIST_STACKS =
       declare("GET", "/v1/stacks", "List stacks and their state")
@@ -101,40 +98,6 @@ public final class WorkloadApi {
           .parameters(STACK, LOG_SERVICE, LOG_TAIL, LOG_SINCE, LOG_FAILED, LOG_AFTER, WAIT)
           .returns(StackLogs.class);
 
-  public static final ApiEndpoint<FileTransfers.Space, FileTransfers.Readiness> PREPARE_MOUNT =
-      declare(
-              "POST",
-              "/v1/stacks/{stack}/files/prepare",
-              "Attach and enlarge the block volume of a path, if that is needed; while the stack is stopped, repeat it every 10 s")
-          .role(DEPLOYER)
-          .idempotent()
-          .parameters(STACK, ApiParameters.FILE_PATH, DRY_RUN)
-          .body(FileTransfers.Space.class)
-          .returns(FileTransfers.Readiness.class);
-
-  public static final ApiEndpoint<NoBody, FileListing> LIST_STACK_FILES =
-      declare(
-              "GET",
-              "/v1/stacks/{stack}/files",
-              "List a directory in a mount; without a path, list the mounts")
-          .role(DEPLOYER)
-          .routing(Routing.LOCAL)
-          .parameters(STACK, ApiParameters.FILE_PATH)
-          .returns(FileListing.class);
-
-  public static final ApiEndpoint<NoBody, byte[]> DOWNLOAD_STACK_FILE =
-      declare("GET", "/v1/stacks/{stack}/files/content", "Download from a mount; records an event")
-          .role(DEPLOYER)
-          .parameters(STACK, ApiParameters.FILE_PATH, ApiParameters.ARCHIVE)
-          .downloads();
-
-  public static final ApiEndpoint<NoBody, NoBody> DELETE_STACK_FILE =
-      declare("DELETE", "/v1/stacks/{stack}/files", "Delete a file or a directory in a mount")
-          .role(DEPLOYER)
-          .routing(Routing.LOCAL)
-          .parameters(STACK, ApiParameters.FILE_PATH)
-          .returns(NoBody.class);
-
   public static final ApiEndpoint<FileTransfers.UploadRequest, FileTransfers.Upload>
       BEGIN_FILE_UPLOAD =
           declare("POST", "/v1/stacks/{stack}/files/uploads", "Begin an upload to a mount")
@@ -143,34 +106,6 @@ public final class WorkloadApi {
               .parameters(STACK, ApiParameters.FILE_PATH)
               .body(FileTransfers.UploadRequest.class)
               .returns(FileTransfers.Upload.class);
-
-  public static final ApiEndpoint<byte[], FileTransfers.UploadStatus> WRITE_FILE_UPLOAD =
-      declare(
-              "PUT",
-              "/v1/stacks/{stack}/files/uploads/{node}/{upload}",
-              "Send the next chunk of an upload; at most 512 KiB")
-          .role(DEPLOYER)
-          .routing(Routing.LOCAL)
-          .idempotent()
-          .parameters(STACK, ApiParameters.NODE, ApiParameters.UPLOAD, ApiParameters.OFFSET)
-          .body(byte[].class)
-          .returns(FileTransfers.UploadStatus.class);
-
-  public static final ApiEndpoint<NoBody, FileTransfers.UploadStatus> FINISH_FILE_UPLOAD =
-      declare(
-              "POST",
-              "/v1/stacks/{stack}/files/uploads/{node}/{upload}",
-              "Move the files of an upload to its path; repeat it until it is done")
-          .role(DEPLOYER)
-          .routing(Routing.LOCAL)
-          .idempotent()
-          .parameters(
-              STACK,
-              ApiParameters.NODE,
-              ApiParameters.UPLOAD,
-              ApiParameters.OFFSET,
-              ApiParameters.FILE_PATH)
-          .returns(FileTransfers.UploadStatus.class);
 
   public static final ApiEndpoint<ExecRequest, ExecEvent> EXEC =
       declare(
@@ -202,66 +137,6 @@ public final class WorkloadApi {
           .parameters(STACK, ApiParameters.NO_BACKUP, DRY_RUN)
           .body(DeployStackRequest.class)
           .returns(DeployStackResult.class);
-
-  public static final ApiEndpoint<NoBody, ImportMessages.Status> GET_IMPORT =
-      declare("GET", "/v1/stacks/{stack}/import", "Show the state of an import from a Compose host")
-          .role(ADMIN)
-          .parameters(STACK)
-          .returns(ImportMessages.Status.class);
-
-  public static final ApiEndpoint<DeployStackRequest, DeployStackResult> BEGIN_IMPORT =
-      declare(
-              "POST",
-              "/v1/stacks/{stack}/import",
-              "Create a stack that cannot start until its import is finished; 409 if the stack or its data exists")
-          .role(ADMIN)
-          .parameters(STACK, ApiParameters.IMPORT_SOURCE, ApiParameters.IMPORT_ATTEMPT, DRY_RUN)
-          .body(DeployStackRequest.class)
-          .returns(DeployStackResult.class);
-
-  public static final ApiEndpoint<NoBody, NoBody> RESUME_IMPORT =
-      declare(
-              "POST",
-              "/v1/stacks/{stack}/import/resume",
-              "Take over a pending import, so that no earlier attempt can finish it")
-          .role(ADMIN)
-          .idempotent()
-          .parameters(STACK, ApiParameters.IMPORT_SOURCE, ApiParameters.IMPORT_ATTEMPT)
-          .returns(NoBody.class);
-
-  public static final ApiEndpoint<ImportMessages.Copy, FileTransfers.Upload> BEGIN_IMPORT_UPLOAD =
-      declare(
-              "POST",
-              "/v1/stacks/{stack}/import/uploads",
-              "Begin an upload that replaces the content of a mount, with rsync or from a dump")
-          .role(ADMIN)
-          .routing(Routing.LOCAL)
-          .parameters(
-              STACK,
-              ApiParameters.FILE_PATH,
-              ApiParameters.IMPORT_SOURCE,
-              ApiParameters.IMPORT_ATTEMPT)
-          .body(ImportMessages.Copy.class)
-          .returns(FileTransfers.Upload.class);
-
-  public static final ApiEndpoint<NoBody, ImportMessages.Output> READ_IMPORT_UPLOAD =
-      declare(
-              "POST",
-              "/v1/stacks/{stack}/import/uploads/{node}/{upload}",
-              "Take the next output of rsync; waits up to five seconds for it")
-          .role(ADMIN)
-          .routing(Routing.LOCAL)
-          .parameters(STACK, ApiParameters.NODE, ApiParameters.UPLOAD)
-          .returns(ImportMessages.Output.class);
-
-  public static final ApiEndpoint<NoBody, NoBody> FINISH_IMPORT =
-      declare(
-              "POST",
-              "/v1/stacks/{stack}/import/finish",
-              "Allow the stack to start; its source must never run again")
-          .role(ADMIN)
-          .parameters(STACK, ApiParameters.IMPORT_SOURCE, ApiParameters.IMPORT_ATTEMPT)
-          .returns(NoBody.class);
 
   public static final ApiEndpoint<DeployComposeRequest, DeployStackResult> DEPLOY_COMPOSE =
       declare(
@@ -475,111 +350,6 @@ public final class WorkloadApi {
               "Order a new certificate now, regardless of the result of the last order")
           .role(ADMIN)
           .parameters(DOMAIN, DRY_RUN)
-          .returns(NoBody.class);
-
-  public static final ApiEndpoint<NoBody, SecretList> LIST_SECRETS =
-      declare(
-              "GET",
-              "/v1/secrets",
-              "List secrets, without their values, and the stacks that use them")
-          .role(VIEWER)
-          .returns(SecretList.class);
-
-  public static final ApiEndpoint<SetSecretRequest, SetSecretResult> SET_SECRET =
-      declare(
-              "POST",
-              "/v1/secrets/{secret}",
-              "Create or update a secret and redeploy the stacks that use it")
-          .role(DEPLOYER)
-          .parameters(SECRET, CREATE_ONLY, DRY_RUN)
-          .body(SetSecretRequest.class)
-          .returns(SetSecretResult.class);
-
-  public static final ApiEndpoint<SetSecretRequest, SetSecretResult> ROTATE_SECRET =
-      declare(
-              "POST",
-              "/v1/secrets/{secret}/rotation",
-              "Update an existing secret and redeploy the stacks that use it")
-          .role(DEPLOYER)
-          .parameters(SECRET, DRY_RUN)
-          .body(SetSecretRequest.class)
-          .returns(SetSecretResult.class);
-
-  public static final ApiEndpoint<NoBody, NoBody> REMOVE_SECRET =
-      declare("DELETE", "/v1/secrets/{secret}", "Remove a secret that no stack uses")
-          .role(DEPLOYER)
-          .parameters(SECRET, DRY_RUN)
-          .returns(NoBody.class);
-
-  public static final ApiEndpoint<NoBody, RegistryList> LIST_REGISTRIES =
-      declare("GET", "/v1/registries", "List registry logins, without their passwords")
-          .role(DEPLOYER)
-          .returns(RegistryList.class);
-
-  public static final ApiEndpoint<RegistryList.LoginRequest, RegistryList.Registry> REGISTRY_LOGIN =
-      declare(
-              "PUT",
-              "/v1/registries/{registry}",
-              "Verify and store the credentials for a registry; 422 if the verification fails")
-          .role(ADMIN)
-          .parameters(REGISTRY, DRY_RUN)
-          .body(RegistryList.LoginRequest.class)
-          .idempotent()
-          .returns(RegistryList.Registry.class);
-
-  public static final ApiEndpoint<NoBody, NoBody> REGISTRY_LOGOUT =
-      declare("DELETE", "/v1/registries/{registry}", "Remove the credentials for a registry")
-          .role(ADMIN)
-          .parameters(REGISTRY, DRY_RUN)
-          .returns(NoBody.class);
-
-  public static final ApiEndpoint<NoBody, SourceList> LIST_SOURCES =
-      declare("GET", "/v1/sources", "List the Git repositories that the cluster follows")
-          .role(VIEWER)
-          .returns(SourceList.class);
-
-  public static final ApiEndpoint<SourceList.SetRequest, SourceList.Source> SET_SOURCE =
-      declare(
-              "PUT",
-              "/v1/sources/{source}",
-              "Follow a Git repository, or replace the settings of a source")
-          .role(ADMIN)
-          .parameters(ApiParameters.SOURCE, DRY_RUN)
-          .body(SourceList.SetRequest.class)
-          .returns(SourceList.Source.class);
-
-  public static final ApiEndpoint<SourceList.SyncRequest, SourceList.Source> SYNC_SOURCE =
-      declare("POST", "/v1/sources/{source}/sync", "Poll a source now; only an admin can force it")
-          .role(DEPLOYER)
-          .parameters(ApiParameters.SOURCE, DRY_RUN)
-          .body(SourceList.SyncRequest.class)
-          .returns(SourceList.Source.class);
-
-  public static final ApiEndpoint<NoBody, SourceList.Source> ATTACH_STACK =
-      declare(
-              "PUT",
-              "/v1/sources/{source}/stacks/{stack}",
-              "Let a source deploy over an existing stack")
-          .role(ADMIN)
-          .parameters(ApiParameters.SOURCE, STACK, DRY_RUN)
-          .returns(SourceList.Source.class);
-
-  public static final ApiEndpoint<NoBody, SourceList.Source> DETACH_STACK =
-      declare(
-              "DELETE",
-              "/v1/sources/{source}/stacks/{stack}",
-              "Stop deploying a stack from a source; the stack keeps running")
-          .role(ADMIN)
-          .parameters(ApiParameters.SOURCE, STACK, DRY_RUN)
-          .returns(SourceList.Source.class);
-
-  public static final ApiEndpoint<NoBody, NoBody> REMOVE_SOURCE =
-      declare(
-              "DELETE",
-              "/v1/sources/{source}",
-              "Stop following a repository; its stacks keep running")
-          .role(ADMIN)
-          .parameters(ApiParameters.SOURCE, DRY_RUN)
           .returns(NoBody.class);
 
   private WorkloadApi() {}

@@ -1,17 +1,11 @@
 package org.personalcontainers.core.compose.yaml;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
@@ -21,8 +15,6 @@ import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackSetting;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.StackName;
@@ -32,9 +24,7 @@ import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
-import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
-import org.personalcontainers.core.spec.tree.YamlNode.Style;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 
 /**
@@ -364,143 +354,5 @@ public final class ComposeYaml {
             file.document(),
             (_, service) -> YamlTreeEdits.withItem(service, "cap_drop", "NET_RAW")),
         file.services());
-  }
-
-  /**
-   * Removes the services that have {@code profiles} of which none is enabled. It runs before
-   * validation, so that such a service can use keys and variables that are not available.
-   */
-  private static final class ProfileFilter {
-    static final String KEY = "profiles";
-
-    private final ComposeNormalizer normalizer;
-    private final ComposeDiagnostics diagnostics;
-    private final List<String> enabled;
-
-    ProfileFilter(
-        ComposeNormalizer normalizer, ComposeDiagnostics diagnostics, VariableValues values) {
-      this.normalizer = normalizer;
-      this.diagnostics = diagnostics;
-      String names = values.find(VariableName.PROFILES).map(VariableValue::reveal).orElse("");
-      this.enabled = List.of(names.split(",", -1)).stream().map(String::strip).toList();
-    }
-
-    Mapping apply(Mapping document) {
-      Optional<Mapping> services = YamlTreeEdits.child(document, "services");
-      if (services.isEmpty()) {
-        return document;
-      }
-      ComposeNode section = new ComposeNode(KeyPath.ROOT.key("services"), services.get());
-      Map<String, YamlNode.Entry> kept = new LinkedHashMap<>(services.get().byKey());
-      kept.keySet()
-          .removeIf(name -> section.descendant(name, KEY).filter(this::isDisabled).isPresent());
-      if (kept.isEmpty() && !section.entries().isEmpty()) {
-        diagnostics.reject(
-            section,
-            "all services belong to profiles, and none of them is enabled",
-            "pass --profile NAME, or add " + VariableName.PROFILES + "=NAME to .env");
-      }
-      return YamlTreeEdits.mapServices(
-          YamlTreeEdits.with(document, "services", YamlTreeEdits.with(services.get(), kept)),
-          (_, service) -> YamlTreeEdits.without(service, KEY));
-    }
-
-    private boolean isDisabled(ComposeNode node) {
-      List<String> profiles =
-          normalizer.normalize(node.path(), ComposeSchema.TEXTS, node.tree()).stream()
-              .flatMap(list -> new ComposeNode(node.path(), list).items().stream())
-              .flatMap(item -> item.text().stream())
-              .filter(name -> !name.isEmpty())
-              .toList();
-      if (profiles.isEmpty() || enabled.contains("*") || !Collections.disjoint(profiles, enabled)) {
-        return false;
-      }
-      boolean secret =
-          node.items().stream().anyMatch(i -> diagnostics.isSecret(i.tree().position()));
-      diagnostics.warn(
-          node,
-          "the service is not deployed, because its profile is not enabled",
-          "to deploy it, pass --profile " + (secret ? "NAME" : profiles.getFirst()));
-      return true;
-    }
-  }
-
-  /**
-   * Converts a service's {@code tmpfs:} and {@code shm_size:} keys, which {@code docker stack
-   * deploy} ignores, to equivalent entries under {@code volumes:}.
-   */
-  private record TmpfsConverter(ComposeDiagnostics diagnostics) {
-    private static final String KEY = "tmpfs";
-    private static final String SHM_SIZE = "shm_size";
-    private static final String SHM = "/dev/shm";
-    private static final String MOUNTS = "volumes";
-    private static final Pattern SIZE = Pattern.compile("size=([0-9]{1,9})([kKmMgG]?)");
-    private static final Map<String, Long> UNITS =
-        Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
-
-    Mapping convert(Mapping document) {
-      return YamlTreeEdits.mapServices(document, this::convert);
-    }
-
-    private Mapping convert(ComposeNode service, Mapping mapping) {
-      Optional<ComposeNode> tmpfs = service.child(KEY);
-      Optional<ComposeNode> shmSize = service.child(SHM_SIZE);
-      if (tmpfs.isEmpty() && shmSize.isEmpty()) {
-        return mapping;
-      }
-      List<YamlNode> mounts = new ArrayList<>();
-      service.itemsAt(MOUNTS).forEach(node -> mounts.add(node.tree()));
-      tmpfs.ifPresent(list -> list.items().forEach(node -> mounts.add(mount(node))));
-      if (shmSize.isPresent() && mounts.stream().noneMatch(TmpfsConverter::mountsShm)) {
-        YamlNode size = shmSize.get().tree();
-        mounts.add(
-            YamlTreeEdits.update(
-                mount(size.position(), SHM), KEY, all -> YamlTreeEdits.with(all, "size", size)));
-      }
-      SourcePosition position = tmpfs.or(() -> shmSize).orElseThrow().tree().position();
-      return YamlTreeEdits.with(
-          YamlTreeEdits.without(YamlTreeEdits.without(mapping, KEY), SHM_SIZE),
-          MOUNTS,
-          new YamlNode.Sequence(position, mounts, Extent.COMPLETE));
-    }
-
-    private static boolean mountsShm(YamlNode mount) {
-      ComposeNode node = new ComposeNode(KeyPath.ROOT, mount);
-      return List.of(node.child("target").orElse(node).text().orElse("").split(":", -1))
-          .contains(SHM);
-    }
-
-    private static Mapping mount(SourcePosition position, String target) {
-      Mapping typed = YamlTreeEdits.withDefault(YamlTreeEdits.empty(position), "type", KEY);
-      return YamlTreeEdits.withDefault(typed, "target", target);
-    }
-
-    /** Converts an entry such as {@code /run} or {@code /run:size=64m,mode=1777}. */
-    private YamlNode mount(ComposeNode node) {
-      List<String> fields = List.of(node.text().orElse("").split("[:,]", -1));
-      Mapping mount = mount(node.tree().position(), fields.getFirst());
-      List<String> options = fields.subList(1, fields.size());
-      List<Matcher> sizes = options.stream().map(SIZE::matcher).filter(Matcher::matches).toList();
-      if (sizes.size() < options.size()) {
-        warnIgnoredOptions(node);
-      }
-      return sizes.isEmpty()
-          ? mount
-          : YamlTreeEdits.update(mount, KEY, all -> withSize(all, sizes.getLast()));
-    }
-
-    private static Mapping withSize(Mapping options, Matcher size) {
-      long unit = UNITS.getOrDefault(size.group(2).toLowerCase(Locale.ROOT), 1L);
-      String bytes = String.valueOf(Long.parseLong(size.group(1)) * unit);
-      return YamlTreeEdits.with(
-          options, "size", new YamlNode.Scalar(options.position(), bytes, Style.PLAIN));
-    }
-
-    private void warnIgnoredOptions(ComposeNode node) {
-      diagnostics.warn(
-          node,
-          "swarm supports only the size option for tmpfs, such as size=64m",
-          "remove the other options");
-    }
   }
 }

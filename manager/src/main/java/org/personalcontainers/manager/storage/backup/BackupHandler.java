@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,16 +114,23 @@ public final class BackupHandler implements OperationHandler<WorkloadTask.Backup
         return;
       }
     }
-    BackupJobList jobs = new BackupJobList(context, repository, action.stack());
+    Supplier<BackupJobList> backups = () -> new BackupJobList(context, repository, action.stack());
     switch (action) {
-      case BackupAction.BackUp backUp -> enter(running, action, jobs.backUp(backUp.reason()));
-      case BackupAction.TestRestore _ -> enter(running, action, jobs.test());
+      case BackupAction.BackUp backUp ->
+          enter(running, action, backups.get().backUp(backUp.reason()));
+      case BackupAction.TestRestore _ -> enter(running, action, backups.get().test());
       case BackupAction.Prune _ ->
-          enter(running, action, jobs.prune(context.state().spec().backup().orElseThrow()));
+          enter(
+              running, action, backups.get().prune(context.state().spec().backup().orElseThrow()));
       case BackupAction.RestoreFile(_, BackupId id, String path) ->
-          enter(running, action, jobs.restoreFile(repository.manifest(id), id, path));
+          enter(
+              running,
+              action,
+              new RestoreJobList(context, repository, action.stack())
+                  .restoreFile(repository.manifest(id), id, path));
       case BackupAction.Restore restore -> {
-        BackupJobList.Restoration restoration =
+        RestoreJobList jobs = new RestoreJobList(context, repository, action.stack());
+        RestoreJobList.Restoration restoration =
             jobs.restoration(
                 repository.manifest(restore.backup()),
                 restore.backup(),
@@ -140,7 +148,7 @@ public final class BackupHandler implements OperationHandler<WorkloadTask.Backup
     }
   }
 
-  private void checkNew(BackupJobList jobs) {
+  private void checkNew(RestoreJobList jobs) {
     ClusterState state = context.state();
     if (jobs.isDeployed()) {
       throw ApiException.conflict(

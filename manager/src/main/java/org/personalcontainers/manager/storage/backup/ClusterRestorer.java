@@ -59,7 +59,7 @@ public record ClusterRestorer(ApiContext context) {
     }
     BackupMessages.Credentials given = options.credentials();
     RepositoryAccess unnamed =
-        BackupService.access(
+        BackupSetupService.access(
             given.repository(),
             given.password().orElse(""),
             given.environment(),
@@ -67,8 +67,8 @@ public record ClusterRestorer(ApiContext context) {
             given.recoveryKey().orElse(""));
     RepositoryClient repository = RepositoryClient.of(context, unnamed);
     repository.requireReady();
-    BackupService service = new BackupService(context);
-    service.requireOnAllNodes(unnamed, found -> found.state() == RepositoryQuery.State.READY);
+    new BackupSetupService(context)
+        .requireOnAllNodes(unnamed, found -> found.state() == RepositoryQuery.State.READY);
     RepositoryListing listing = repository.list();
     List<BackupList.Item> all = select(listing.backups(), options);
     BackupList.Item own =
@@ -108,7 +108,8 @@ public record ClusterRestorer(ApiContext context) {
         backups.stream().map(backup -> action(backup, manifest.export())).toList();
     boolean replaces =
         backups.stream().anyMatch(backup -> BackupService.isIncomplete(context, backup.stack()));
-    return new BackupMessages.Started(service.start(request, actions), backups, replaces, warnings);
+    return new BackupMessages.Started(
+        new BackupService(context).start(request, actions), backups, replaces, warnings);
   }
 
   private BackupAction action(BackupList.Item backup, BackupManifest.Export old) {
@@ -130,7 +131,7 @@ public record ClusterRestorer(ApiContext context) {
   private void configure(
       RequestContext request, RepositoryAccess access, ClusterSpec before, ClusterSpec after)
       throws InterruptedException {
-    new BackupService(context)
+    new BackupSetupService(context)
         .configure(
             request,
             access,

@@ -37,7 +37,7 @@ import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.store.DocumentWrite;
 import org.personalcontainers.manager.workload.check.DeploymentChecks;
 import org.personalcontainers.manager.workload.ownership.StackAuthorizer;
-import org.personalcontainers.manager.workload.stack.StackListBuilder;
+import org.personalcontainers.manager.workload.stack.ServiceListBuilder;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.StackStateLookup;
@@ -164,7 +164,7 @@ public final class HealthGateController {
     for (Deployment deployment : watched) {
       Optional<StackStatus> status = Optional.ofNullable(observed.get().get(deployment.stack()));
       List<StackList.Service> services =
-          StackListBuilder.services(pass.get().input(), deployment.desired(), status);
+          ServiceListBuilder.services(pass.get().input(), deployment.desired(), status);
       boolean awaitsRegistry =
           status.stream()
               .flatMap(stack -> stack.services().values().stream())

@@ -1,6 +1,5 @@
 package org.personalcontainers.manager.workload.ownership;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,15 +16,11 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.api.access.CallerIdentity;
 import org.personalcontainers.core.api.workload.StackOwners;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.SecretReferences;
-import org.personalcontainers.core.compose.ServiceMount;
-import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposePrivileges;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
@@ -519,75 +514,6 @@ public record StackAuthorizer(
     if (!found.isEmpty()) {
       throw new ApiException(
           new ApiError(ErrorCode.FORBIDDEN, message, remedy, found, Optional.empty()));
-    }
-  }
-
-  /**
-   * What a stack uses of the cluster's shared namespaces. Another stack that used the same could
-   * receive its traffic or change its files.
-   *
-   * @param names host names, Traefik names and directories, each with its kind
-   */
-  private record StackClaims(SortedSet<String> names, List<ServicePort> ports) {
-    /**
-     * Collects the claims.
-     *
-     * @param directory the stack's own directory, whose siblings belong to other stacks
-     * @param running supplies the labels of services that were deployed without pcctl
-     */
-    static StackClaims of(
-        StackName stack,
-        Optional<HostPath> directory,
-        List<ComposeService> services,
-        Optional<StackStatus> running) {
-      SortedSet<String> names = new TreeSet<>();
-      List<ServicePort> ports = new ArrayList<>();
-      directory.ifPresent(own -> names.add("directory " + own));
-      running.stream()
-          .flatMap(status -> status.services().values().stream())
-          .forEach(service -> service.ingressNames().ifPresent(names::addAll));
-      for (ComposeService service : services) {
-        names.addAll(
-            TraefikLabels.names(stack + "_" + service.name(), service.metadata().deployLabels()));
-        ports.addAll(service.resources().ports());
-        for (ServiceMount mount : service.resources().mounts()) {
-          if (mount instanceof ServiceMount.HostBind bind) {
-            directory
-                .flatMap(own -> sibling(own, bind.source()))
-                .ifPresent(path -> names.add("directory " + path));
-          }
-        }
-      }
-      return new StackClaims(names, ports);
-    }
-
-    /** Returns the stack directory that contains the source. */
-    private static Optional<Path> sibling(HostPath own, String source) {
-      Path path = Path.of(source.replace('\0', '_')).normalize();
-      Path directory = Path.of(own.value());
-      int depth = directory.getNameCount();
-      return Optional.of(path)
-          .filter(_ -> path.getNameCount() >= depth)
-          .map(_ -> directory.resolveSibling(path.getName(depth - 1)))
-          .filter(path::startsWith);
-    }
-
-    Stream<String> sharedWith(StackClaims other) {
-      return Stream.concat(
-          names.stream().filter(other.names::contains),
-          ports.stream()
-              .flatMap(port ->
-                  port
-                      .published()
-                      .filter(range -> other.publishes(port.protocol(), range))
-                      .stream())
-              .map(range -> "port " + range));
-    }
-
-    private boolean publishes(ServicePort.Protocol protocol, ServicePort.Range range) {
-      return ports.stream()
-          .anyMatch(port ->
-              port.protocol() == protocol && port.published().filter(range::overlaps).isPresent());
     }
   }
 }

@@ -32,7 +32,7 @@ import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.manager.api.StackApiFixture;
-import org.personalcontainers.manager.workload.stack.StackListBuilder;
+import org.personalcontainers.manager.workload.stack.ServiceListBuilder;
 
 /** Deploys through the API, and plays the part of swarm between the passes of the planner. */
 class StartOrderTest {
@@ -146,7 +146,7 @@ class StartOrderTest {
   }
 
   private StackList.Service listed(String service) {
-    return StackListBuilder.services(input(), fixture.desired("shop"), observed()).stream()
+    return ServiceListBuilder.services(input(), fixture.desired("shop"), observed()).stream()
         .filter(it -> it.name().value().equals(service))
         .findFirst()
         .orElseThrow();

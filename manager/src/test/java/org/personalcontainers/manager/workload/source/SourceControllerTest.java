@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.ApiParameters;
+import org.personalcontainers.core.api.workload.SourceApi;
 import org.personalcontainers.core.api.workload.SourceList;
 import org.personalcontainers.core.api.workload.SourceList.State;
-import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.SharedResource;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
@@ -77,7 +77,7 @@ class SourceControllerTest {
         new SourceList.Settings(
             new GitUrl(URL), Optional.empty(), Optional.empty(), admin, List.of(allowed));
     call(
-        WorkloadApi.SET_SOURCE.call(
+        SourceApi.SET_SOURCE.call(
             new SourceList.SetRequest(settings, Optional.empty(), Optional.empty())));
   }
 
@@ -178,7 +178,7 @@ class SourceControllerTest {
 
       beforeCommand = commands::add;
       if (revision == 1) {
-        call(WorkloadApi.SYNC_SOURCE.call(new SourceList.SyncRequest(false)));
+        call(SourceApi.SYNC_SOURCE.call(new SourceList.SyncRequest(false)));
         poll();
       } else {
         push("a/compose.yml", APP);
@@ -274,7 +274,7 @@ class SourceControllerTest {
     push("a/compose.yml", APP + "    user: '1'");
     assertProblem("a", State.CONFLICT, "not from this source");
 
-    call(WorkloadApi.ATTACH_STACK.with(ApiParameters.STACK, new StackName("a")));
+    call(SourceApi.ATTACH_STACK.with(ApiParameters.STACK, new StackName("a")));
     poll();
     shell("rm -r a");
     push();
@@ -282,7 +282,7 @@ class SourceControllerTest {
     assertEquals(409, stacks.submit("a", APP, Map.of()).status());
     assertRevisions(2, "a");
 
-    call(WorkloadApi.DETACH_STACK.with(ApiParameters.STACK, new StackName("a")));
+    call(SourceApi.DETACH_STACK.with(ApiParameters.STACK, new StackName("a")));
     assertEquals(200, stacks.submit("a", APP + "    cap_add: [SYS_ADMIN]", Map.of()).status());
   }
 
@@ -296,7 +296,7 @@ class SourceControllerTest {
     assertTrue(source().status().problem().orElseThrow().message().contains("rewritten"));
     assertRevisions(1, "a");
 
-    call(WorkloadApi.SYNC_SOURCE.call(new SourceList.SyncRequest(true)));
+    call(SourceApi.SYNC_SOURCE.call(new SourceList.SyncRequest(true)));
     poll();
     assertRevisions(2, "a");
   }
