@@ -21,7 +21,7 @@ import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
 import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.doctor.HostFacts;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.InvalidValueException;
@@ -160,7 +160,7 @@ final class JoinService implements AutoCloseable {
   }
 
   private static String toJson(Observation observation) {
-    return new String(AgentProtocol.write(observation), StandardCharsets.UTF_8);
+    return new String(AgentMessageCodec.write(observation), StandardCharsets.UTF_8);
   }
 
   /** Returns the node's current TLS configuration. */

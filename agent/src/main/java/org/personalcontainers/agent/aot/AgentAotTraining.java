@@ -16,7 +16,7 @@ import org.personalcontainers.agent.Agent;
 import org.personalcontainers.agent.AgentPaths;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -139,7 +139,8 @@ public final class AgentAotTraining {
 
   private static byte[] stepRequest() {
     HostStep step = new HostStep.WriteHosts(NODE, new TreeMap<>());
-    return AgentProtocol.write(new StepRequest.Known(new Fence(1, 1, 1), step), StepPayload.NONE);
+    return AgentMessageCodec.write(
+        new StepRequest.Known(new Fence(1, 1, 1), step), StepPayload.NONE);
   }
 
   private static ServerResponse stubDockerResponse(ServerRequest request) {

@@ -195,7 +195,8 @@ public final class DiagnosticsEndpoint {
         case Exited(int code, String out, String _) when code == 0 ->
             out.equals(content)
                 ? Optional.empty()
-                : Optional.of("the file has other content than was written");
+                : Optional.of(
+                    "reading the test file returned different data than was written to it");
         case Exited exited -> Optional.of(exited.stderr().strip().replaceFirst("(?s).*: ", ""));
         case CommandRunner.Failed failed -> Optional.of(failed.reason());
       };

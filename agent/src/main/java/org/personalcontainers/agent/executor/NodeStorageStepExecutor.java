@@ -81,7 +81,7 @@ record NodeStorageStepExecutor(GlusterDaemon gluster, HostSystem host) {
       GlusterdStep.CompleteHandshake step, @Nullable GlusterPeer peer) {
     if (peer == null) {
       return StepResults.stale(
-          "cannot finish connecting to Gluster peer %s: this node's peer list no longer contains its ID %s"
+          "Gluster on this node no longer knows peer %s (UUID %s), so there is no handshake to complete"
               .formatted(step.peer(), step.expected()));
     }
     return switch (peer.state()) {

@@ -9,7 +9,7 @@ import org.personalcontainers.agent.server.AgentAuthorizer.Permission;
 import org.personalcontainers.agent.status.StatusPoller;
 import org.personalcontainers.agent.status.StatusSnapshot;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.transport.agent.AgentEndpoints;
@@ -86,7 +86,7 @@ public record ObservationEndpoint(
   private ServerResponse respond(Optional<Fence> previousFence, Optional<StatusSnapshot> snapshot) {
     return snapshot
         .map(current -> toResponse(previousFence, current))
-        .map(response -> ServerResponse.json(AgentProtocol.write(response)))
+        .map(response -> ServerResponse.json(AgentMessageCodec.write(response)))
         .orElseGet(() ->
             ServerResponse.error(
                 ErrorCode.UNAVAILABLE,

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.personalcontainers.agent.jobs.JobScheduler;
 import org.personalcontainers.agent.jobs.JobWaiter;
 import org.personalcontainers.agent.jobs.MonotonicClock;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.step.NodeStep;
@@ -22,8 +22,8 @@ public record StepEndpoint(JobScheduler jobs, MonotonicClock clock, Duration tim
 
   private ServerResponse handle(ServerRequest request) throws InterruptedException {
     Duration arrival = clock.now();
-    StepEnvelope envelope = AgentProtocol.readEnvelope(request.body());
-    return ServerResponse.json(AgentProtocol.write(execute(arrival, envelope)));
+    StepEnvelope envelope = AgentMessageCodec.readEnvelope(request.body());
+    return ServerResponse.json(AgentMessageCodec.write(execute(arrival, envelope)));
   }
 
   private StepResult execute(Duration arrival, StepEnvelope envelope) throws InterruptedException {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.status.NodeStatus;
@@ -33,7 +33,7 @@ public record StatusSnapshot(
             .map(job -> new AgentJob(job.step(), job.fence(), Duration.ZERO))
             .sorted(Comparator.comparing(AgentJob::toString))
             .toList();
-    byte[] text = AgentProtocol.write(new Observation.Reachable(status, withoutDurations));
+    byte[] text = AgentMessageCodec.write(new Observation.Reachable(status, withoutDurations));
     return ContentHash.of(text).value().substring(0, 2 * HASH_BYTES);
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.TaskListReader;
-import org.personalcontainers.agent.docker.stack.SwarmStackService;
+import org.personalcontainers.agent.docker.stack.StackServiceJson;
 import org.personalcontainers.agent.docker.stack.TaskErrors;
 import org.personalcontainers.agent.docker.swarm.DockerNetworkMapper;
 import org.personalcontainers.agent.docker.swarm.JoiningNodeTracker;
@@ -117,7 +117,7 @@ class DockerResponseFuzzTest {
     readOrReject(() -> {
       TaskErrors errors =
           new TaskErrors(JSON.readTree(TASKS), JSON.readTree(NODES), _ -> Optional.empty());
-      SwarmStackService.parseAll(JSON.readTree(bytes))
+      StackServiceJson.parseAll(JSON.readTree(bytes))
           .forEach(service -> service.with(errors.latestError(service), Optional.empty()));
     });
   }
@@ -128,7 +128,7 @@ class DockerResponseFuzzTest {
     readOrReject(() -> {
       JsonNode tasks = TaskListReader.read(new ByteArrayInputStream(bytes));
       TaskErrors errors = new TaskErrors(tasks, JSON.readTree(NODES), _ -> Optional.empty());
-      SwarmStackService.parseAll(JSON.readTree(SERVICES)).forEach(errors::latestError);
+      StackServiceJson.parseAll(JSON.readTree(SERVICES)).forEach(errors::latestError);
     });
   }
 

@@ -24,7 +24,7 @@ import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.agent.jobs.PauseDetector;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.json.StepRequest;
@@ -101,7 +101,8 @@ class AgentRouterTest {
 
   private ServerResponse sendStep(RemotePeer peer, Fence fence) throws Exception {
     SwarmJoinTokenMessage secret = new SwarmJoinTokenMessage("SWMTKN-secret");
-    byte[] body = AgentProtocol.write(new StepRequest.Known(fence, STEP), StepPayload.of(secret));
+    byte[] body =
+        AgentMessageCodec.write(new StepRequest.Known(fence, STEP), StepPayload.of(secret));
     return send(peer, "POST", "/v1/steps", body);
   }
 
@@ -114,7 +115,7 @@ class AgentRouterTest {
     for (RemotePeer peer : List.of(certified(CertificateRole.MANAGER), ROOT)) {
       ServerResponse response = sendStep(peer, FENCE);
       assertEquals(200, response.status());
-      assertEquals(new StepResult.Done(), AgentProtocol.readResult(response.body()));
+      assertEquals(new StepResult.Done(), AgentMessageCodec.readResult(response.body()));
     }
     assertEquals(List.of(STEP, STEP), executed);
   }
@@ -190,7 +191,7 @@ class AgentRouterTest {
   void supersededFenceReturnsStale() throws Exception {
     sendStep(ROOT, new Fence(1, 9, 9));
     assertInstanceOf(
-        StepResult.Stale.class, AgentProtocol.readResult(sendStep(ROOT, FENCE).body()));
+        StepResult.Stale.class, AgentMessageCodec.readResult(sendStep(ROOT, FENCE).body()));
     assertEquals(1, executed.size());
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.jobs.FileFenceStore;
 import org.personalcontainers.agent.jobs.RevokedKeysFile;
 import org.personalcontainers.agent.status.StatusPoller;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
@@ -118,7 +118,8 @@ class ObservationEndpointTest {
   void reportsPreviousFence() throws InterruptedException {
     observeAsLeader("7", Map.of());
     Map<String, String> newer = Map.of("epoch", "1", "term", "8", "revision", "1");
-    ObserveResponse observed = AgentProtocol.readObserveResponse(response("root", newer).body());
+    ObserveResponse observed =
+        AgentMessageCodec.readObserveResponse(response("root", newer).body());
     assertEquals(Optional.of(new Fence(1, 7, 1)), observed.previousFence());
     assertEquals(Optional.of(new Fence(1, 8, 1)), observed.fence());
   }
@@ -145,7 +146,7 @@ class ObservationEndpointTest {
   /** The status never changes in this test. */
   @Test
   void longPollWaitsOnlyWithCurrentHash() throws InterruptedException {
-    String hash = AgentProtocol.readObserveResponse(response("anna", Map.of()).body()).hash();
+    String hash = AgentMessageCodec.readObserveResponse(response("anna", Map.of()).body()).hash();
     long start = System.nanoTime();
     assertEquals(204, statusCode("anna", Map.of("hash", hash, "wait", "1")));
     assertTrue(System.nanoTime() - start >= Duration.ofSeconds(1).toNanos());

@@ -54,7 +54,7 @@ public final class ImportFlow {
   private final SourceProject project;
   private final StackName stack;
   private final PendingImport attempt;
-  private final MountCopier copier;
+  private final ImportUploader copier;
   private final ProgressDisplay progress;
   private final String markerPrefix;
 
@@ -70,7 +70,7 @@ public final class ImportFlow {
     this.project = project;
     this.stack = stack;
     this.attempt = newAttempt();
-    this.copier = new MountCopier(cli, project, stack, attempt);
+    this.copier = new ImportUploader(cli, project, stack, attempt);
     this.progress = new ProgressDisplay(cli.console(), cli.format());
     this.markerPrefix = cli.client().cluster() + "." + stack + ".";
   }

@@ -137,8 +137,8 @@ public final class ApiParameters {
       new ApiParameter<>(
           "reject_old_revision",
           Boolean.class,
-          "Return 409 if the text is that of an older revision; for clients that have not read the"
-              + " current one");
+          "Return 409 if the submitted cluster.yml equals an older revision, which would undo"
+              + " later changes. Set this if the file was not read from the cluster just now");
   public static final ApiParameter<String> FINGERPRINT =
       new ApiParameter<>(
           "fingerprint", String.class, "Return 409 if the pending node has a different key");

@@ -203,7 +203,7 @@ public final class BlockPlacement {
 
   /** Returns whether the node has the devices and the LAN that the services need. */
   private boolean hasHostAccess(NodeName node, BlockVolumeGroup group) {
-    HostAccessPlacement access = new HostAccessPlacement(input);
+    DeviceAndLanPlacement access = new DeviceAndLanPlacement(input);
     return stacks(group)
         .flatMap(stack -> access.desired(stack).entrySet().stream())
         .filter(service -> group.services().contains(service.getKey()))

@@ -224,7 +224,7 @@ public final class FailoverCheck {
 
   /** Returns true if fewer than two nodes have the service's devices and its LAN. */
   private boolean addHostAccess(ServiceName service) {
-    HostAccessPlacement placement = new HostAccessPlacement(input);
+    DeviceAndLanPlacement placement = new DeviceAndLanPlacement(input);
     HostAccess access = placement.desired(stack).get(service);
     if (access == null) {
       return false;

@@ -16,7 +16,7 @@ public final class NodeResourceLabels {
   public static void update(
       PlanningInput input, NodeName node, SortedMap<LabelName, String> labels) {
     input.known(node, NodeStatus::host).ifPresent(host -> updateShares(host, labels));
-    new HostAccessPlacement(input).updateLabels(node, labels);
+    new DeviceAndLanPlacement(input).updateLabels(node, labels);
   }
 
   /** Returns whether a label name or a constraint refers to one of these labels. */

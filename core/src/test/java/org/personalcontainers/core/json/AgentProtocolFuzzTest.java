@@ -41,7 +41,7 @@ class AgentProtocolFuzzTest {
   @MethodSource("observations")
   @FuzzTest
   void decodesOrRejectsObservations(byte[] bytes) {
-    decodeOrReject(() -> AgentProtocol.readObservation(bytes));
+    decodeOrReject(() -> AgentMessageCodec.readObservation(bytes));
   }
 
   static List<byte[]> observeResponses() {
@@ -52,7 +52,7 @@ class AgentProtocolFuzzTest {
   @MethodSource("observeResponses")
   @FuzzTest
   void decodesOrRejectsObserveResponses(byte[] bytes) {
-    decodeOrReject(() -> AgentProtocol.readObserveResponse(bytes));
+    decodeOrReject(() -> AgentMessageCodec.readObserveResponse(bytes));
   }
 
   static List<byte[]> stepRequests() {
@@ -60,11 +60,12 @@ class AgentProtocolFuzzTest {
     for (long seed = 0; seed < SAMPLES; seed++) {
       StepRequest.Known request =
           (StepRequest.Known) ValueGenerator.edgeCases(seed).of(StepRequest.Known.class);
-      samples.add(AgentProtocol.write(request));
+      samples.add(AgentMessageCodec.write(request));
       samples.add(
-          AgentProtocol.write(request, StepPayload.of(new SwarmJoinTokenMessage("SWMTKN-1-0-0"))));
+          AgentMessageCodec.write(
+              request, StepPayload.of(new SwarmJoinTokenMessage("SWMTKN-1-0-0"))));
       samples.add(
-          AgentProtocol.write(
+          AgentMessageCodec.write(
               request,
               StepPayload.of(
                   (RenderedStack) ValueGenerator.edgeCases(seed).of(RenderedStack.class))));
@@ -75,8 +76,8 @@ class AgentProtocolFuzzTest {
   @MethodSource("stepRequests")
   @FuzzTest
   void decodesOrRejectsStepRequests(byte[] bytes) {
-    decodeOrReject(() -> AgentProtocol.readRequest(bytes));
-    decodeOrReject(() -> AgentProtocol.readEnvelope(bytes));
+    decodeOrReject(() -> AgentMessageCodec.readRequest(bytes));
+    decodeOrReject(() -> AgentMessageCodec.readEnvelope(bytes));
   }
 
   static List<byte[]> stepResults() {
@@ -86,7 +87,7 @@ class AgentProtocolFuzzTest {
   @MethodSource("stepResults")
   @FuzzTest
   void decodesOrRejectsStepResults(byte[] bytes) {
-    decodeOrReject(() -> AgentProtocol.readResult(bytes));
+    decodeOrReject(() -> AgentMessageCodec.readResult(bytes));
   }
 
   static List<byte[]> ledgers() {

@@ -35,11 +35,12 @@ class JsonRoundTripTest {
   void everyMessageRoundTrips(@ForAll long seed) {
     ValueGenerator values = ValueGenerator.edgeCases(seed);
     Observation observation = (Observation) values.of(Observation.class);
-    assertEquals(observation, AgentProtocol.readObservation(AgentProtocol.write(observation)));
+    assertEquals(
+        observation, AgentMessageCodec.readObservation(AgentMessageCodec.write(observation)));
     StepRequest.Known request = (StepRequest.Known) values.of(StepRequest.Known.class);
-    assertEquals(request, AgentProtocol.readRequest(AgentProtocol.write(request)));
+    assertEquals(request, AgentMessageCodec.readRequest(AgentMessageCodec.write(request)));
     StepResult result = (StepResult) values.of(StepResult.class);
-    assertEquals(result, AgentProtocol.readResult(AgentProtocol.write(result)));
+    assertEquals(result, AgentMessageCodec.readResult(AgentMessageCodec.write(result)));
     Ledger ledger = (Ledger) values.of(Ledger.class);
     assertEquals(
         ledger, JsonCodec.stored(Ledger.class).read(JsonCodec.stored(Ledger.class).write(ledger)));

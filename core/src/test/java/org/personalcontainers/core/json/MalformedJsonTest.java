@@ -114,8 +114,8 @@ class MalformedJsonTest {
   @ValueSource(strings = {"[", "{\"a\":", "[[],", "[", "\"\\", "1", "{\"a\":{\"b\":["})
   void rejectsLargeMalformedInput(String piece) {
     byte[] large = utf8(piece.repeat((1 << 20) / piece.length()));
-    assertThrows(DecodeException.class, () -> AgentProtocol.readRequest(large));
-    assertThrows(DecodeException.class, () -> AgentProtocol.readObservation(large));
+    assertThrows(DecodeException.class, () -> AgentMessageCodec.readRequest(large));
+    assertThrows(DecodeException.class, () -> AgentMessageCodec.readObservation(large));
   }
 
   @Test
@@ -126,7 +126,7 @@ class MalformedJsonTest {
     DecodeException error =
         assertThrows(
             DecodeException.class,
-            () -> AgentProtocol.readRequest(utf8("{" + fence + ",\"step\":" + step + "}")));
+            () -> AgentMessageCodec.readRequest(utf8("{" + fence + ",\"step\":" + step + "}")));
     assertEquals("$.step.node", error.location());
     assertTrue(error.toString().length() < 500);
   }
@@ -134,11 +134,11 @@ class MalformedJsonTest {
   @Property(tries = 100)
   void rejectsTruncatedInput(@ForAll long seed) {
     byte[] complete =
-        AgentProtocol.write((Observation) ValueGenerator.edgeCases(seed).of(Observation.class));
+        AgentMessageCodec.write((Observation) ValueGenerator.edgeCases(seed).of(Observation.class));
     int length = new Random(seed).nextInt(complete.length);
     assertThrows(
         DecodeException.class,
-        () -> AgentProtocol.readObservation(Arrays.copyOf(complete, length)));
+        () -> AgentMessageCodec.readObservation(Arrays.copyOf(complete, length)));
   }
 
   @Property(tries = 300)
@@ -150,7 +150,7 @@ class MalformedJsonTest {
   void decodesOrRejectsCorruptedInput(@ForAll long seed) {
     Random random = new Random(seed);
     byte[] bytes =
-        AgentProtocol.write(
+        AgentMessageCodec.write(
             (StepRequest.Known) ValueGenerator.edgeCases(seed).of(StepRequest.Known.class));
     for (int i = 1 + random.nextInt(3); i > 0; i--) {
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(128);
@@ -191,12 +191,12 @@ class MalformedJsonTest {
   private static void decodeOrReject(byte[] bytes) {
     List<Runnable> readers =
         List.of(
-            () -> AgentProtocol.readObservation(bytes),
-            () -> AgentProtocol.readObserveResponse(bytes),
+            () -> AgentMessageCodec.readObservation(bytes),
+            () -> AgentMessageCodec.readObserveResponse(bytes),
             () -> JsonCodec.of(SwarmJoinTokenMessage.class).read(bytes),
-            () -> AgentProtocol.readEnvelope(bytes),
-            () -> AgentProtocol.readRequest(bytes),
-            () -> AgentProtocol.readResult(bytes),
+            () -> AgentMessageCodec.readEnvelope(bytes),
+            () -> AgentMessageCodec.readRequest(bytes),
+            () -> AgentMessageCodec.readResult(bytes),
             () -> JsonCodec.stored(Ledger.class).read(bytes),
             () -> JsonCodec.stored(ClusterSpec.class).read(bytes));
     for (Runnable reader : readers) {

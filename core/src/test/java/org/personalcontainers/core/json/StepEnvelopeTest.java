@@ -76,13 +76,13 @@ class StepEnvelopeTest {
   private static void assertRoundTrips(StepPayload payload) {
     assertEquals(
         new StepEnvelope(REQUEST, payload),
-        AgentProtocol.readEnvelope(AgentProtocol.write(REQUEST, payload)));
+        AgentMessageCodec.readEnvelope(AgentMessageCodec.write(REQUEST, payload)));
   }
 
   @Test
   void decodesUnknownStepAsUnsupported() {
     StepEnvelope envelope =
-        AgentProtocol.readEnvelope(
+        AgentMessageCodec.readEnvelope(
             bytes(
                 "{\"request\":{\"fence\":{\"epoch\":1,\"term\":2,\"revision\":3},\"step\":{\"kind\":\"fly\"}}}"));
     assertEquals(new StepRequest.Unsupported(FENCE, "fly"), envelope.request());
@@ -91,7 +91,7 @@ class StepEnvelopeTest {
   @ParameterizedTest
   @ValueSource(strings = {"[]", "{}", "{\"request\":1}", "{\"token\":\"x\"}", "null"})
   void rejectsMalformedEnvelope(String json) {
-    assertThrows(DecodeException.class, () -> AgentProtocol.readEnvelope(bytes(json)));
+    assertThrows(DecodeException.class, () -> AgentMessageCodec.readEnvelope(bytes(json)));
   }
 
   @Test
@@ -112,13 +112,14 @@ class StepEnvelopeTest {
             Optional.of("signature"),
             Optional.of(new Fence(1, 2, 2)),
             new Observation.Unreachable("timed out", Duration.ZERO));
-    assertEquals(response, AgentProtocol.readObserveResponse(AgentProtocol.write(response)));
+    assertEquals(
+        response, AgentMessageCodec.readObserveResponse(AgentMessageCodec.write(response)));
   }
 
   @Test
   void readsFenceOfUnsupportedObservation() {
     ObserveResponse response =
-        AgentProtocol.readObserveResponse(
+        AgentMessageCodec.readObserveResponse(
             bytes(
                 "{\"hash\":\"a\",\"fence\":{\"epoch\":1,\"term\":2,\"revision\":3},\"observation\":{\"kind\":\"future-kind\"}}"));
     assertEquals(Optional.of(FENCE), response.fence());

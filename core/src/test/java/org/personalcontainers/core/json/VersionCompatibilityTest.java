@@ -36,13 +36,13 @@ class VersionCompatibilityTest {
   }
 
   private static StepRequest request(String step) {
-    return AgentProtocol.readRequest(utf8("{" + FENCE + ",\"step\":" + step + "}"));
+    return AgentMessageCodec.readRequest(utf8("{" + FENCE + ",\"step\":" + step + "}"));
   }
 
   @Test
   void ignoresUnknownFields() {
     StepRequest request =
-        AgentProtocol.readRequest(
+        AgentMessageCodec.readRequest(
             utf8(
                 "{\"deadline\":1.5,\"fence\":{\"epoch\":1,\"term\":2,\"revision\":3,\"shard\":null},\"step\":{\"kind\":\"configure-glusterd\",\"node\":\"pi1\",\"mood\":[{\"a\":1}]}}"));
     assertEquals(
@@ -60,7 +60,7 @@ class VersionCompatibilityTest {
     DecodeException error =
         assertThrows(
             DecodeException.class,
-            () -> AgentProtocol.readRequest(utf8("{" + fence + "," + step + "}")));
+            () -> AgentMessageCodec.readRequest(utf8("{" + fence + "," + step + "}")));
     assertTrue(error.toString().contains("epoch must not exceed"), error::toString);
   }
 
@@ -110,7 +110,7 @@ class VersionCompatibilityTest {
         "{\"kind\":\"reachable\",\"status\":{\"node\":\"pi1\""
             + facts
             + "},\"jobs\":[],\"load\":0.5}";
-    return ((Observation.Reachable) AgentProtocol.readObservation(utf8(text))).status();
+    return ((Observation.Reachable) AgentMessageCodec.readObservation(utf8(text))).status();
   }
 
   @Test
@@ -144,14 +144,15 @@ class VersionCompatibilityTest {
             + FENCE
             + ",\"runningFor\":\"PT1S\"}]}";
     Observation.Unreachable unreachable =
-        assertInstanceOf(Observation.Unreachable.class, AgentProtocol.readObservation(utf8(text)));
+        assertInstanceOf(
+            Observation.Unreachable.class, AgentMessageCodec.readObservation(utf8(text)));
     assertEquals(Duration.ZERO, unreachable.unreachableFor());
     assertTrue(unreachable.reason().contains("$.jobs[0].step.kind"), unreachable.reason());
   }
 
   @Test
   void retriesAfterUnknownResult() {
-    StepResult result = AgentProtocol.readResult(utf8("{\"kind\":\"postponed\",\"until\":3}"));
+    StepResult result = AgentMessageCodec.readResult(utf8("{\"kind\":\"postponed\",\"until\":3}"));
     assertInstanceOf(StepResult.Retry.class, result);
   }
 

@@ -28,7 +28,7 @@ import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.StorageHealth;
 import org.personalcontainers.core.image.RegistryResponse;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepEnvelope;
 import org.personalcontainers.core.json.StepPayload;
@@ -188,7 +188,7 @@ final class SimulatedAgents implements AutoCloseable {
                 new AgentRoute(AgentEndpoints.OBSERVE, agent::observe),
                 AgentRoute.of(
                     AgentEndpoints.RUN_STEP,
-                    request -> execute(agent, AgentProtocol.readEnvelope(request.body()))),
+                    request -> execute(agent, AgentMessageCodec.readEnvelope(request.body()))),
                 AgentRoute.of(
                     AgentEndpoints.GET_JOIN_TOKEN, _ -> new SwarmJoinTokenMessage("unused")),
                 AgentRoute.of(
@@ -323,7 +323,7 @@ final class SimulatedAgents implements AutoCloseable {
         return ServerResponse.noContent();
       }
       return ServerResponse.json(
-          AgentProtocol.write(
+          AgentMessageCodec.write(
               new ObserveResponse(
                   "0", Optional.empty(), new Observation.Reachable(status(machine), List.of()))));
     }

@@ -8,7 +8,7 @@ import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.cluster.ClusterInfo;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.EventList;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.StepPayload;
@@ -102,7 +102,7 @@ record ManagerProbe(DrillContext context) {
   static StepResult sendStep(RealNode sender, RealNode agent, Fence fence, Step step) {
     String request =
         new String(
-            AgentProtocol.write(new StepRequest.Known(fence, step), StepPayload.NONE),
+            AgentMessageCodec.write(new StepRequest.Known(fence, step), StepPayload.NONE),
             StandardCharsets.UTF_8);
     String response =
         sender.output(
@@ -120,7 +120,7 @@ record ManagerProbe(DrillContext context) {
             request,
             "https://" + agent.name() + ":7671/v1/steps");
     try {
-      return AgentProtocol.readResult(response.getBytes(StandardCharsets.UTF_8));
+      return AgentMessageCodec.readResult(response.getBytes(StandardCharsets.UTF_8));
     } catch (DecodeException e) {
       throw new LabException("unexpected response from the agent on " + agent + ": " + response, e);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.node.AgentJob;
@@ -122,10 +122,10 @@ class AgentOnNodeTest {
 
   private StepResult dispatch(Fence fence, NodeStep step, Duration timeout) throws IOException {
     byte[] body =
-        AgentProtocol.write(
+        AgentMessageCodec.write(
             new org.personalcontainers.core.json.StepRequest.Known(fence, step), StepPayload.NONE);
     try (BoundedHttpClient client = client()) {
-      return AgentProtocol.readResult(client.call("POST", "/v1/steps", body, timeout).body());
+      return AgentMessageCodec.readResult(client.call("POST", "/v1/steps", body, timeout).body());
     }
   }
 
@@ -133,7 +133,7 @@ class AgentOnNodeTest {
     String path =
         "/v1/observation?epoch=%d&term=%d&revision=%d"
             .formatted(fence.epoch(), fence.term(), fence.revision());
-    return AgentProtocol.readObserveResponse(get(path).body());
+    return AgentMessageCodec.readObserveResponse(get(path).body());
   }
 
   private Observation.Reachable observation(Fence fence) throws IOException {

@@ -21,7 +21,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.api.control.PlanResponse;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -364,7 +364,7 @@ public final class ManagerAotTraining {
       }
       Observation observation = new Observation.Reachable(status(), List.of());
       return ServerResponse.json(
-          AgentProtocol.write(new ObserveResponse("0", Optional.empty(), observation)));
+          AgentMessageCodec.write(new ObserveResponse("0", Optional.empty(), observation)));
     }
 
     private NodeStatus status() {

@@ -41,7 +41,7 @@ import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.control.request.UnknownOutcomeException;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
 import org.personalcontainers.manager.monitoring.health.HealthMonitor;
-import org.personalcontainers.manager.monitoring.status.NodeView;
+import org.personalcontainers.manager.monitoring.status.NodeListBuilder;
 import org.personalcontainers.manager.store.history.NodeYamlEditor;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
@@ -67,15 +67,15 @@ record NodeEndpoints(
   }
 
   private NodeList nodes(ApiRequest apiRequest) throws InterruptedException {
-    return new NodeList(NodeView.all(health.get().verifiedSnapshot()), admissions.pending());
+    return new NodeList(NodeListBuilder.all(health.get().verifiedSnapshot()), admissions.pending());
   }
 
   private NodeDetails node(ApiRequest apiRequest) throws InterruptedException {
     NodeName name = apiRequest.path(NODE);
     ClusterSnapshot snapshot = health.get().verifiedSnapshot();
-    NodeView view = new NodeView(snapshot.input());
+    NodeListBuilder view = new NodeListBuilder(snapshot.input());
     ClusterStatus.Node found =
-        NodeView.all(snapshot).stream()
+        NodeListBuilder.all(snapshot).stream()
             .filter(node -> node.name().equals(name))
             .findFirst()
             .orElseThrow(() -> notFound(name));

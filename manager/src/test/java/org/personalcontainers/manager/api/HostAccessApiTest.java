@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -102,7 +102,7 @@ class HostAccessApiTest {
   void deviceIsNotMissingWhileOnlyShareIsUnavailable() throws InterruptedException {
     stacks.observeHardware("pi2", false, STICK);
     deploy("tv", "devices: [" + STICK + "]", 200);
-    var placement = new HostAccessPlacement(stacks.cluster().lastPass().orElseThrow().input());
+    var placement = new DeviceAndLanPlacement(stacks.cluster().lastPass().orElseThrow().input());
     Predicate<String> isMissingWith =
         constraint ->
             placement.isMissing(

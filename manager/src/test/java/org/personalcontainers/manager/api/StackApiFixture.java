@@ -34,7 +34,7 @@ import org.personalcontainers.core.compose.TraefikLabels;
 import org.personalcontainers.core.compose.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.DevicePath;
@@ -411,7 +411,7 @@ public final class StackApiFixture {
         new HostAccessStatus(
             new TreeSet<>(Stream.of(devices).map(DevicePath::new).toList()),
             List.of(lan),
-            new HostAccessPlacement(input)
+            new DeviceAndLanPlacement(input)
                 .status(node)
                 .map(HostAccessStatus::grants)
                 .orElse(List.of()));

@@ -32,7 +32,7 @@ import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
@@ -158,9 +158,10 @@ final class ClusterGrowthTest {
               }
               return request.path().equals("/v1/observation")
                   ? ServerResponse.json(
-                      AgentProtocol.write(
+                      AgentMessageCodec.write(
                           new ObserveResponse("a", Optional.empty(), FreshNodes.observation(node))))
-                  : ServerResponse.json(AgentProtocol.write(new StepResult.Retry("stub agent")));
+                  : ServerResponse.json(
+                      AgentMessageCodec.write(new StepResult.Retry("stub agent")));
             }));
     resources.addFirst(lifecycle);
     lifecycles.put(node, lifecycle);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.check.PlanViolation;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepRequest;
 import org.personalcontainers.core.ledger.ApprovalId;
@@ -103,14 +103,14 @@ final class ReconcilerRuntimeTest implements ReconcileListener {
     }
     if (request.path().equals("/v1/observation")) {
       return ServerResponse.json(
-          AgentProtocol.write(
+          AgentMessageCodec.write(
               new ObserveResponse("a", Optional.empty(), observationWithFirewall())));
     }
-    if (AgentProtocol.readEnvelope(request.body()).request()
+    if (AgentMessageCodec.readEnvelope(request.body()).request()
         instanceof StepRequest.Known stepRequest) {
       stepRequests.add(stepRequest);
     }
-    return ServerResponse.json(AgentProtocol.write(new StepResult.Done()));
+    return ServerResponse.json(AgentMessageCodec.write(new StepResult.Done()));
   }
 
   /** The firewall is already configured, because the swarm waits for it. */

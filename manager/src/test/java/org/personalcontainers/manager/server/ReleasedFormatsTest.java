@@ -27,7 +27,7 @@ import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.index.ApiEndpoints;
 import org.personalcontainers.core.backup.BackupManifest;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.core.json.StepEnvelope;
@@ -180,13 +180,13 @@ final class ReleasedFormatsTest {
 
   private static Object read(Class<?> type, byte[] json) {
     return type == StepEnvelope.class
-        ? AgentProtocol.readEnvelope(json)
+        ? AgentMessageCodec.readEnvelope(json)
         : JsonCodec.large(type).read(json);
   }
 
   private static <T> byte[] write(Class<T> type, Object value) {
     if (value instanceof StepEnvelope(StepRequest.Known request, var payload)) {
-      return AgentProtocol.write(request, payload);
+      return AgentMessageCodec.write(request, payload);
     }
     return JsonCodec.large(type).write(type.cast(value));
   }

@@ -121,7 +121,7 @@ public final class AgentEndpoints {
   public static final ApiParameter<IpAddress> ADDRESS =
       new ApiParameter<>("address", IpAddress.class, "Address of the node to probe");
 
-  // Reconciliation. AgentProtocol encodes observations and steps, because it tolerates other
+  // Reconciliation. AgentMessageCodec encodes observations and steps, because it tolerates other
   // versions.
   public static final ApiEndpoint<NoBody, AgentInfo> GET_NODE =
       declare("GET", "/v1/node", "Identify the agent").returns(AgentInfo.class);

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param since the time since its first request
  * @param observation its agent's observation, encoded by {@link
- *     org.personalcontainers.core.json.AgentProtocol}
+ *     org.personalcontainers.core.json.AgentMessageCodec}
  */
 public record JoinCandidate(
     JoiningNode node, NodePublicKey key, Duration since, Optional<String> observation) {}

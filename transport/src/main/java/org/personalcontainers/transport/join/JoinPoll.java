@@ -8,8 +8,8 @@ import java.util.Optional;
  * about unauthenticated clients.
  *
  * @param observation the agent's observation, encoded by {@link
- *     org.personalcontainers.core.json.AgentProtocol}, so that a plan can be previewed before any
- *     node is admitted
+ *     org.personalcontainers.core.json.AgentMessageCodec}, so that a plan can be previewed before
+ *     any node is admitted
  * @param claimResponse the response to the claim in the previous decision
  */
 public record JoinPoll(

@@ -108,7 +108,7 @@ public final class AnonymousVolumeClient {
     Path source = directory(api.get("/volumes/" + request.id()).orThrow());
     Path marker = source.resolve(MARKER + request.name());
     ObjectNode definition = DockerApiClient.JSON.createObjectNode().put("Name", request.name());
-    definition.putObject("Labels").put(SwarmStackService.STACK_LABEL, request.stack().value());
+    definition.putObject("Labels").put(StackServiceJson.STACK_LABEL, request.stack().value());
     JsonNode volume = api.post("/volumes/create", definition).orThrow();
     Path target = directory(volume);
     if (!isEmpty(target) && Files.exists(marker, LinkOption.NOFOLLOW_LINKS)) {

@@ -33,7 +33,7 @@ record ArchitectureConstraints(
   private static final String EXCLUDE = PlacementConstraints.ARCHITECTURE + " != ";
 
   /** Returns the stack with the constraints. Its images must be pinned. */
-  RenderedStack apply(RenderedStack stack, List<SwarmStackService> running) {
+  RenderedStack apply(RenderedStack stack, List<StackServiceJson> running) {
     ComposeFile file = ComposeYaml.parse(stack).orElse(null);
     if (file == null) {
       return stack;
@@ -55,7 +55,7 @@ record ArchitectureConstraints(
    * If no node can run the image, its task must start and fail, so that the deployment ends with
    * the cause.
    */
-  private List<String> constraints(String image, List<SwarmStackService> running) {
+  private List<String> constraints(String image, List<StackServiceJson> running) {
     if (manifests.apply(image).orElse(null) instanceof RegistryResponse.Manifest(_, var platforms)
         && !platforms.isEmpty()) {
       List<String> excluded =

@@ -28,10 +28,10 @@ final class DatabaseOutages {
    * @param tasks the response to {@code GET /tasks} for the services
    * @param services must include the databases of their stacks
    */
-  static JsonNode withoutExits(JsonNode tasks, List<SwarmStackService> services) {
+  static JsonNode withoutExits(JsonNode tasks, List<StackServiceJson> services) {
     Map<StackName, Instant> outageEnds = new HashMap<>();
-    Map<String, SwarmStackService> clients = new HashMap<>();
-    for (SwarmStackService service : services) {
+    Map<String, StackServiceJson> clients = new HashMap<>();
+    for (StackServiceJson service : services) {
       if (service.status().database().isEmpty()) {
         clients.put(service.id(), service);
       } else if (service.status().desired() > 0) {
@@ -43,7 +43,7 @@ final class DatabaseOutages {
     }
     ArrayNode rest = JsonNodeFactory.instance.arrayNode();
     for (JsonNode task : tasks) {
-      SwarmStackService client = clients.get(task.path("ServiceID").asText());
+      StackServiceJson client = clients.get(task.path("ServiceID").asText());
       if (client == null
           || !isRestartedExit(task, client)
           || TaskErrors.time(task).isAfter(outageEnds.getOrDefault(client.stack(), Instant.MIN))) {
@@ -53,7 +53,7 @@ final class DatabaseOutages {
     return rest;
   }
 
-  private static Instant outageEnd(JsonNode tasks, SwarmStackService database) {
+  private static Instant outageEnd(JsonNode tasks, StackServiceJson database) {
     return tasks
         .valueStream()
         .filter(task -> task.path("ServiceID").asText().equals(database.id()))
@@ -64,7 +64,7 @@ final class DatabaseOutages {
   }
 
   /** An exit with a lasting effect, such as a rollback, is still reported. */
-  private static boolean isRestartedExit(JsonNode task, SwarmStackService service) {
+  private static boolean isRestartedExit(JsonNode task, StackServiceJson service) {
     return service.alwaysRestarts()
         && !service.status().rollout().hasFailed()
         && (TaskSlots.hasState(task, "failed")

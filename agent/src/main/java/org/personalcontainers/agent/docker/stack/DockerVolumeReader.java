@@ -47,7 +47,7 @@ public final class DockerVolumeReader {
         volumes.add(
             new DockerVolumes.Volume(
                 name,
-                Optional.ofNullable(labels.path(SwarmStackService.STACK_LABEL).textValue()),
+                Optional.ofNullable(labels.path(StackServiceJson.STACK_LABEL).textValue()),
                 volume.path("Driver").asText().equals("local") && volume.path("Options").isEmpty(),
                 Optional.ofNullable(sizes.get(name)).filter(size -> size >= 0),
                 inUse.contains(name)));

@@ -47,7 +47,7 @@ import org.personalcontainers.core.status.SwarmRole;
  */
 public record LocalDataPlacement(
     List<JsonNode> nodes,
-    List<SwarmStackService> running,
+    List<StackServiceJson> running,
     List<JsonNode> tasks,
     String localNodeId) {
   /** Marks a service whose host name constraint was added because of its local files. */
@@ -69,7 +69,7 @@ public record LocalDataPlacement(
                     toList(objects.list(TaskListReader.KIND, stack))
                         .map(tasks ->
                             new LocalDataPlacement(
-                                nodes, SwarmStackService.parseAll(services), tasks, localNodeId))));
+                                nodes, StackServiceJson.parseAll(services), tasks, localNodeId))));
   }
 
   private static Fact<List<JsonNode>> toList(DockerApiResponse response) {
@@ -171,7 +171,7 @@ public record LocalDataPlacement(
 
   private Map<ServiceName, String> pinRunningServices(
       DockerApiClient api, Map<ServiceName, String> constraints) {
-    for (SwarmStackService service : running) {
+    for (StackServiceJson service : running) {
       Optional.ofNullable(constraints.get(service.name()))
           .filter(constraint -> needsPinning(service, constraint))
           .ifPresent(constraint -> pin(api, service, constraint));
@@ -183,7 +183,7 @@ public record LocalDataPlacement(
    * Skips a service during an update, because swarm would lose its rollback target. Skips jobs,
    * because they would run again.
    */
-  private static boolean needsPinning(SwarmStackService service, String constraint) {
+  private static boolean needsPinning(StackServiceJson service, String constraint) {
     return switch (service.status().rollout()) {
       case STEADY, ROLLED_BACK ->
           !service.isJob() && !service.isGlobal() && !hasConstraint(service, constraint);
@@ -196,7 +196,7 @@ public record LocalDataPlacement(
    * spec that can start on any node. Swarm does not replace a task for a constraint that its node
    * already meets. If this update fails, the stack is still deployed.
    */
-  private static void pin(DockerApiClient api, SwarmStackService service, String constraint) {
+  private static void pin(DockerApiClient api, StackServiceJson service, String constraint) {
     ObjectNode spec = service.json().path("Spec").deepCopy();
     spec.withArray("/TaskTemplate/Placement/Constraints").add(constraint);
     spec.withObject("/Labels").put(PINNED_LABEL, "true");
@@ -257,7 +257,7 @@ public record LocalDataPlacement(
    * Returns the first of these that exists: the node in its constraint, the nodes where it runs,
    * the nodes where it ran when they went down, the node where it last created a container.
    */
-  private List<String> hosts(SwarmStackService service) {
+  private List<String> hosts(StackServiceJson service) {
     return Stream.<Predicate<JsonNode>>of(
             node -> hasConstraint(service, HOSTNAME_CONSTRAINT + hostname(node)),
             node -> runsOn(service, node, "running"),
@@ -270,19 +270,19 @@ public record LocalDataPlacement(
         .orElseGet(List::of);
   }
 
-  private static boolean hasConstraint(SwarmStackService service, String constraint) {
+  private static boolean hasConstraint(StackServiceJson service, String constraint) {
     return toList(service.json().at("/Spec/TaskTemplate/Placement/Constraints")).stream()
         .anyMatch(existing -> existing.asText().equals(constraint));
   }
 
-  private boolean runsOn(SwarmStackService service, JsonNode node, String desiredState) {
+  private boolean runsOn(StackServiceJson service, JsonNode node, String desiredState) {
     return tasks(service)
         .filter(task -> task.path("NodeID").equals(node.path("ID")))
         .filter(task -> task.path("DesiredState").asText().equals(desiredState))
         .anyMatch(task -> task.path("Status").path("State").asText().equals("running"));
   }
 
-  private boolean lastRanOn(SwarmStackService service, JsonNode node) {
+  private boolean lastRanOn(StackServiceJson service, JsonNode node) {
     return tasks(service)
         .filter(task -> !task.at("/Status/ContainerStatus/ContainerID").asText().isEmpty())
         .max(Comparator.comparing(task -> SwarmNodeMapper.createdAt(task).orElse(Instant.MIN)))
@@ -290,7 +290,7 @@ public record LocalDataPlacement(
         .isPresent();
   }
 
-  private Stream<JsonNode> tasks(SwarmStackService service) {
+  private Stream<JsonNode> tasks(StackServiceJson service) {
     return tasks.stream().filter(task -> task.path("ServiceID").asText().equals(service.id()));
   }
 

@@ -22,11 +22,11 @@ public record ScheduledJobRunner(DockerApiClient api) {
 
   public Run advance(JobList.AgentRequest request) throws IOException {
     Run run = request.run();
-    List<SwarmStackService> services =
-        SwarmStackService.parseAll(
+    List<StackServiceJson> services =
+        StackServiceJson.parseAll(
             api.list("/services", "name", List.of(request.stack() + "_" + request.service()))
                 .orThrow());
-    SwarmStackService service =
+    StackServiceJson service =
         services.stream()
             .filter(it ->
                 it.stack().equals(request.stack())
@@ -56,7 +56,7 @@ public record ScheduledJobRunner(DockerApiClient api) {
     return Run.of(run.time(), State.RUNNING, "");
   }
 
-  private Run inspect(SwarmStackService service, Run run) throws IOException {
+  private Run inspect(StackServiceJson service, Run run) throws IOException {
     Set<String> ids = new HashSet<>();
     api.forEach(
             DockerApiClient.filtered(TaskListReader.KIND, "service", List.of(service.id())),

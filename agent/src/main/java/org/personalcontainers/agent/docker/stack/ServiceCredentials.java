@@ -38,7 +38,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
    * Returns whether a deployment must send credentials, even empty ones. Otherwise swarm keeps a
    * service's old credential and sends it to the registry of the new image.
    */
-  boolean isNeeded(List<SwarmStackService> running) {
+  boolean isNeeded(List<StackServiceJson> running) {
     return !credentials.isEmpty()
         || running.stream().anyMatch(service -> !service.registryLogin().isEmpty());
   }
@@ -89,7 +89,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
         api.forEach(
             DockerApiClient.filtered("/services", "label", List.of(ServiceHashLabel.NAME)),
             json ->
-                SwarmStackService.parse(json)
+                StackServiceJson.parse(json)
                     .filter(this::isOutdated)
                     .ifPresent(service -> outdated.add(service.id())));
     return Stream.concat(Stream.of(listed), outdated.stream().map(id -> update(api, id)))
@@ -102,7 +102,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
         .orElseGet(RegistryResponse.Done::new);
   }
 
-  private boolean isOutdated(SwarmStackService service) {
+  private boolean isOutdated(StackServiceJson service) {
     Rollout rollout = service.status().rollout();
     // A scheduled job gets the credential with each run.
     return !service.isScheduled()
@@ -116,7 +116,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
   private DockerApiResponse update(DockerApiClient api, String id) {
     DockerApiResponse response = api.get("/services/" + id);
     return response instanceof DockerApiResponse.Ok(JsonNode json)
-        ? SwarmStackService.parse(json)
+        ? StackServiceJson.parse(json)
             .filter(service -> isOutdated(service) && !wouldRunAgain(api, service))
             .map(service -> update(api, service))
             .orElse(DockerApiClient.EMPTY)
@@ -124,7 +124,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
   }
 
   /** Any update restarts the completed tasks of a job or a one-time service. */
-  private static boolean wouldRunAgain(DockerApiClient api, SwarmStackService service) {
+  private static boolean wouldRunAgain(DockerApiClient api, StackServiceJson service) {
     if (!service.isJob() && !service.canComplete()) {
       return false;
     }
@@ -137,7 +137,7 @@ public record ServiceCredentials(List<RegistryCredential> credentials) {
                 state -> state.equals("complete") || (service.isJob() && state.equals("running")));
   }
 
-  DockerApiResponse update(DockerApiClient api, SwarmStackService service) {
+  DockerApiResponse update(DockerApiClient api, StackServiceJson service) {
     Optional<RegistryCredential> credential = find(service.image());
     JsonNode spec = service.json().path("Spec").deepCopy();
     ObjectNode labels = spec.withObject("/Labels");

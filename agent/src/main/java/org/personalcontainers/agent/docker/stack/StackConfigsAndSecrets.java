@@ -28,7 +28,7 @@ record StackConfigsAndSecrets(DockerApiClient api) {
 
   /** Lists the stack's objects of the given kind. */
   DockerApiResponse list(String kind, StackName stack) {
-    return api.list(kind, "label", List.of(SwarmStackService.STACK_LABEL + "=" + stack));
+    return api.list(kind, "label", List.of(StackServiceJson.STACK_LABEL + "=" + stack));
   }
 
   /** Removes one object of a stack. */
@@ -84,7 +84,7 @@ record StackConfigsAndSecrets(DockerApiClient api) {
             .put("Data", object.base64());
     ObjectNode labels = request.putObject("Labels");
     object.labels().forEach(labels::put);
-    labels.put(SwarmStackService.STACK_LABEL, stack.value());
+    labels.put(StackServiceJson.STACK_LABEL, stack.value());
     object
         .templateDriver()
         .ifPresent(driver -> request.putObject("Templating").put("Name", driver));

@@ -37,7 +37,7 @@ public final class StackInspector {
   private static final String KIND = "/services";
   private static final String SERVICES =
       DockerApiClient.filtered(
-          KIND + "?status=true", "label", List.of(SwarmStackService.STACK_LABEL));
+          KIND + "?status=true", "label", List.of(StackServiceJson.STACK_LABEL));
 
   /** The number of services whose tasks fit into one response. */
   private static final int BATCH_SIZE = 50;
@@ -72,7 +72,7 @@ public final class StackInspector {
    */
   public Fact<SortedMap<StackName, StackStatus>> inspect(JsonNode nodes) {
     long deadline = System.nanoTime() + timeout.toNanos();
-    List<SwarmStackService> services = new ArrayList<>();
+    List<StackServiceJson> services = new ArrayList<>();
     return DockerResults.toFact(
         forEachService(service -> services.add(service.trimmed())),
         KIND,
@@ -86,20 +86,20 @@ public final class StackInspector {
         forEachService(service -> services.add(service.status())), KIND, _ -> Fact.known(services));
   }
 
-  private DockerApiResponse forEachService(Consumer<SwarmStackService> consumer) {
-    return api.forEach(SERVICES, json -> SwarmStackService.parse(json).ifPresent(consumer));
+  private DockerApiResponse forEachService(Consumer<StackServiceJson> consumer) {
+    return api.forEach(SERVICES, json -> StackServiceJson.parse(json).ifPresent(consumer));
   }
 
   /** Checks unhealthy services first, because there may not be time for all. */
-  private List<SwarmStackService> withTaskDetails(
-      List<SwarmStackService> services, JsonNode nodes, long deadline) {
+  private List<StackServiceJson> withTaskDetails(
+      List<StackServiceJson> services, JsonNode nodes, long deadline) {
     Set<String> watched =
         services.stream()
-            .map(SwarmStackService::id)
+            .map(StackServiceJson::id)
             .filter(unstable::contains)
             .collect(Collectors.toSet());
     unstable.retainAll(watched);
-    Predicate<SwarmStackService> needsTasks =
+    Predicate<StackServiceJson> needsTasks =
         isAnyNodeNotReady(nodes) || isAnyNodeInactive(nodes)
             ? service -> !service.isScheduled()
             : service -> mayBeMiscounted(service) || watched.contains(service.id());
@@ -116,17 +116,16 @@ public final class StackInspector {
   }
 
   /** Adds the databases of the batch's stacks. */
-  private static List<SwarmStackService> withDatabases(
-      List<SwarmStackService> batch, List<SwarmStackService> all) {
-    Set<StackName> stacks =
-        batch.stream().map(SwarmStackService::stack).collect(Collectors.toSet());
-    Stream<SwarmStackService> databases =
+  private static List<StackServiceJson> withDatabases(
+      List<StackServiceJson> batch, List<StackServiceJson> all) {
+    Set<StackName> stacks = batch.stream().map(StackServiceJson::stack).collect(Collectors.toSet());
+    Stream<StackServiceJson> databases =
         all.stream()
             .filter(it -> it.status().database().isPresent() && stacks.contains(it.stack()));
     return Stream.concat(batch.stream(), databases).distinct().toList();
   }
 
-  private static boolean mayBeMiscounted(SwarmStackService service) {
+  private static boolean mayBeMiscounted(StackServiceJson service) {
     return !service.status().isHealthy() || service.isGlobal();
   }
 
@@ -143,9 +142,9 @@ public final class StackInspector {
   }
 
   /** If the tasks cannot be listed, the services keep swarm's counts and have no error details. */
-  private Stream<SwarmStackService> withTaskDetailsForBatch(
-      List<SwarmStackService> services,
-      List<SwarmStackService> withDatabases,
+  private Stream<StackServiceJson> withTaskDetailsForBatch(
+      List<StackServiceJson> services,
+      List<StackServiceJson> withDatabases,
       JsonNode nodes,
       long deadline) {
     if (!(tasks(withDatabases, deadline) instanceof DockerApiResponse.Ok(JsonNode all))) {
@@ -159,17 +158,17 @@ public final class StackInspector {
         .map(service -> isAnyNodeInactive(nodes) ? service.withPlacement(slots) : service);
   }
 
-  private DockerApiResponse tasks(List<SwarmStackService> services, long deadline) {
+  private DockerApiResponse tasks(List<StackServiceJson> services, long deadline) {
     Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
-    List<String> ids = services.stream().map(SwarmStackService::id).toList();
+    List<String> ids = services.stream().map(StackServiceJson::id).toList();
     return remaining.isPositive()
         ? api.withTimeout(remaining).list(TaskListReader.KIND, "service", ids)
         : new DockerApiResponse.NoResponse("the observation timed out");
   }
 
-  private SwarmStackService withTaskDetails(
-      SwarmStackService service, TaskSlots slots, TaskErrors errors) {
-    SwarmStackService counted = slots.recount(service);
+  private StackServiceJson withTaskDetails(
+      StackServiceJson service, TaskSlots slots, TaskErrors errors) {
+    StackServiceJson counted = slots.recount(service);
     Instant now = Instant.now();
     if (slots.hasRecentExit(service, now)) {
       unstable.add(service.id());
@@ -195,9 +194,9 @@ public final class StackInspector {
         : counted;
   }
 
-  private static SortedMap<StackName, StackStatus> byStack(List<SwarmStackService> services) {
+  private static SortedMap<StackName, StackStatus> byStack(List<StackServiceJson> services) {
     TreeMap<StackName, SortedMap<ServiceName, ServiceStatus>> grouped = new TreeMap<>();
-    for (SwarmStackService service : services) {
+    for (StackServiceJson service : services) {
       grouped
           .computeIfAbsent(service.stack(), stack -> new TreeMap<>())
           .put(service.name(), service.status());

@@ -78,7 +78,7 @@ public final class StackOperations {
           deploy(
               name,
               stack,
-              SwarmStackService.parseAll(services.body()),
+              StackServiceJson.parseAll(services.body()),
               deferred,
               new ServiceCredentials(registries));
       case DockerApiResponse response -> DockerResults.unknownOutcome(response);
@@ -88,7 +88,7 @@ public final class StackOperations {
   private DaemonResult deploy(
       StackName name,
       RenderedStack stack,
-      List<SwarmStackService> running,
+      List<StackServiceJson> running,
       Set<ServiceName> deferred,
       ServiceCredentials logins) {
     return ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
@@ -187,7 +187,7 @@ public final class StackOperations {
    * @param deferred the services that stay as they are
    */
   private record RunningStackDiff(
-      ComposeFile file, List<SwarmStackService> running, Set<ServiceName> deferred) {
+      ComposeFile file, List<StackServiceJson> running, Set<ServiceName> deferred) {
     /**
      * Returns the stack with only the services that need an update, or empty if all are up to date.
      */
@@ -207,7 +207,7 @@ public final class StackOperations {
           .filter(service -> service.status().rollout() != Rollout.PAUSED)
           .filter(service -> service.status().content().isPresent())
           .filter(service -> service.status().content().equals(desiredContent(service.name())))
-          .map(SwarmStackService::name)
+          .map(StackServiceJson::name)
           .collect(Collectors.toSet());
     }
 
@@ -221,7 +221,7 @@ public final class StackOperations {
     }
 
     /** Returns the running services that are no longer in the compose file. */
-    List<SwarmStackService> obsoleteServices() {
+    List<StackServiceJson> obsoleteServices() {
       return running.stream()
           .filter(service -> !file.services().containsKey(service.name()))
           .toList();
@@ -259,7 +259,7 @@ public final class StackOperations {
     }
 
     /** Removes only the given services. The remaining services may still use their resources. */
-    DaemonResult remove(List<SwarmStackService> services) {
+    DaemonResult remove(List<StackServiceJson> services) {
       return services.stream()
           .map(service -> delete(StackConfigsAndSecrets.SERVICES, service.id()))
           .reduce(new DaemonResult.Done(), StackRemoval::firstFailure);
@@ -362,9 +362,7 @@ public final class StackOperations {
     }
 
     RenderedStack pin(
-        List<SwarmStackService> running,
-        RenderedStack stack,
-        List<RegistryCredential> credentials) {
+        List<StackServiceJson> running, RenderedStack stack, List<RegistryCredential> credentials) {
       return ComposeYaml.parseStored("-", stack.compose(), VariableValues.NONE)
               instanceof ComposeParseResult.Parsed(var file, var notices)
           ? stack.withCompose(
@@ -374,7 +372,7 @@ public final class StackOperations {
 
     /** Resolves all images in parallel. */
     private Map<ServiceName, String> images(
-        List<SwarmStackService> running,
+        List<StackServiceJson> running,
         Map<ServiceName, ComposeService> desired,
         List<RegistryCredential> credentials) {
       Map<ServiceName, CompletableFuture<String>> lookups = new TreeMap<>();
@@ -397,8 +395,7 @@ public final class StackOperations {
      * Reuses the running image, so that a moved tag replaces no container and a rollback gets the
      * previous image. A manually set image stays until the service itself changes.
      */
-    private static Optional<String> currentImage(
-        ComposeService desired, SwarmStackService running) {
+    private static Optional<String> currentImage(ComposeService desired, StackServiceJson running) {
       return Optional.ofNullable(desired.metadata().deployLabels().get(ServiceHashLabel.NAME))
           .flatMap(running::imageOf)
           .or(() ->
@@ -410,9 +407,9 @@ public final class StackOperations {
      * A new service gets the digest of a running service with the same tag, because a server and
      * its worker must match.
      */
-    private static Optional<String> siblingImage(List<SwarmStackService> running, String image) {
+    private static Optional<String> siblingImage(List<StackServiceJson> running, String image) {
       return running.stream()
-          .map(SwarmStackService::image)
+          .map(StackServiceJson::image)
           .filter(existing -> existing.startsWith(image + "@"))
           .findFirst();
     }

@@ -41,7 +41,7 @@ public record StackTaskReader(DockerApiClient api) {
   private record Owner(StackName stack, ServiceName service) {}
 
   public StackTasks read(StackName stack) throws IOException {
-    Map<String, Owner> services = services(SwarmStackService.STACK_LABEL + "=" + stack);
+    Map<String, Owner> services = services(StackServiceJson.STACK_LABEL + "=" + stack);
     return new StackTasks(
         services.isEmpty()
             ? List.of()
@@ -58,7 +58,7 @@ public record StackTaskReader(DockerApiClient api) {
       return new NodeTasks(List.of());
     }
     return new NodeTasks(
-        tasks("node", hosts.keySet(), services(SwarmStackService.STACK_LABEL), hosts).stream()
+        tasks("node", hosts.keySet(), services(StackServiceJson.STACK_LABEL), hosts).stream()
             .filter(item -> isCurrent(item.task()))
             .toList());
   }
@@ -80,7 +80,7 @@ public record StackTaskReader(DockerApiClient api) {
             "/services",
             json -> {
               List<SwarmNodeId> own = nodes.getOrDefault(json.path("ID").asText(), List.of());
-              SwarmStackService.parse(json)
+              StackServiceJson.parse(json)
                   .filter(it ->
                       !own.isEmpty()
                           && it.status().replicas().orElse(0) == own.size()
@@ -102,7 +102,7 @@ public record StackTaskReader(DockerApiClient api) {
     api.forEach(
             DockerApiClient.filtered("/services", "label", List.of(label)),
             json ->
-                SwarmStackService.parse(json)
+                StackServiceJson.parse(json)
                     .ifPresent(service ->
                         services.put(service.id(), new Owner(service.stack(), service.name()))))
         .orThrow();
@@ -148,7 +148,7 @@ public record StackTaskReader(DockerApiClient api) {
         service,
         Optional.of(json.path("Slot").asInt()).filter(slot -> slot > 0),
         host.name(),
-        SwarmStackService.withoutDigest(
+        StackServiceJson.withoutDigest(
             json.path("Spec").path("ContainerSpec").path("Image").asText()),
         isLost ? TaskState.UNKNOWN : state,
         state(json.path("DesiredState")),

@@ -52,7 +52,7 @@ public final class TaskErrors {
   }
 
   /** Returns the most relevant error as one line. */
-  public Optional<TaskError> latestError(SwarmStackService service) {
+  public Optional<TaskError> latestError(StackServiceJson service) {
     return latestFailure(service)
         .map(task -> describe(task, service))
         .or(() -> updateMessage(service).map(TaskError::of));
@@ -62,7 +62,7 @@ public final class TaskErrors {
    * Returns whether the last task has only ended with its node. Docker gives such a container the
    * exit code 255. A program that exits with it by itself is reported as a crash loop.
    */
-  boolean isRestartAfterBoot(SwarmStackService service) {
+  boolean isRestartAfterBoot(StackServiceJson service) {
     List<JsonNode> tasks = byService.getOrDefault(service.id(), List.of());
     return service.status().rollout() == Rollout.STEADY
         && tasks.stream()
@@ -76,13 +76,13 @@ public final class TaskErrors {
   }
 
   /** Returns the ID of the container that {@link #latestError} is about. */
-  Optional<String> failedContainer(SwarmStackService service) {
+  Optional<String> failedContainer(StackServiceJson service) {
     return latestFailure(service)
         .map(task -> task.at("/Status/ContainerStatus/ContainerID").asText())
         .filter(id -> !id.isEmpty());
   }
 
-  private Optional<JsonNode> latestFailure(SwarmStackService service) {
+  private Optional<JsonNode> latestFailure(StackServiceJson service) {
     List<JsonNode> tasks = byService.getOrDefault(service.id(), List.of());
     Instant cutoff = newest(tasks).minus(RECENT_WINDOW);
     return tasks.stream()
@@ -115,7 +115,7 @@ public final class TaskErrors {
 
   /** Returns when the task entered its state. */
   static Instant time(JsonNode task) {
-    return SwarmStackService.time(task.at("/Status/Timestamp")).orElse(Instant.EPOCH);
+    return StackServiceJson.time(task.at("/Status/Timestamp")).orElse(Instant.EPOCH);
   }
 
   /**
@@ -138,7 +138,7 @@ public final class TaskErrors {
    * After a rollback, the tasks of the reverted spec and later failures are relevant. Otherwise
    * only tasks of the current spec are, because the last change may have fixed older failures.
    */
-  private static boolean isRelevant(JsonNode task, SwarmStackService service) {
+  private static boolean isRelevant(JsonNode task, StackServiceJson service) {
     boolean hasCurrentSpec =
         task.path("Spec").path("ContainerSpec").equals(service.containerSpec());
     return isRollback(service.status().rollout()) != hasCurrentSpec
@@ -146,7 +146,7 @@ public final class TaskErrors {
   }
 
   /** A drain waits for its forced update only while the service has no error. */
-  private static boolean predatesForcedUpdate(JsonNode task, SwarmStackService service) {
+  private static boolean predatesForcedUpdate(JsonNode task, StackServiceJson service) {
     return service.status().rollout() == Rollout.UPDATING
         && task.at("/Spec/ForceUpdate").asLong() < service.forceUpdate();
   }
@@ -158,7 +158,7 @@ public final class TaskErrors {
     };
   }
 
-  private static Optional<String> updateMessage(SwarmStackService service) {
+  private static Optional<String> updateMessage(StackServiceJson service) {
     return switch (service.status().rollout()) {
       case STEADY, UPDATING -> Optional.empty();
       case PAUSED, ROLLING_BACK, ROLLED_BACK ->
@@ -168,7 +168,7 @@ public final class TaskErrors {
     };
   }
 
-  private TaskError describe(JsonNode task, SwarmStackService service) {
+  private TaskError describe(JsonNode task, StackServiceJson service) {
     String host = hostnames.getOrDefault(task.path("NodeID").asText(), "");
     String location = host.isEmpty() ? "" : " (on " + host + ")";
     // The added health check shuts a database down if the service's own check never passes.

@@ -51,7 +51,7 @@ final class TaskSlots {
    * Returns the service with counts by slot. Jobs are unchanged, because each of their runs is a
    * slot.
    */
-  SwarmStackService recount(SwarmStackService service) {
+  StackServiceJson recount(StackServiceJson service) {
     List<JsonNode> serviceTasks = tasksOf(service);
     if (service.isJob() || serviceTasks.isEmpty()) {
       return service;
@@ -74,7 +74,7 @@ final class TaskSlots {
    * Returns whether the last tasks of a slot all exited early. The loop has ended when the next
    * task has outlived the typical one.
    */
-  boolean isCrashLooping(SwarmStackService service, Instant now) {
+  boolean isCrashLooping(StackServiceJson service, Instant now) {
     return tasksOf(service).stream()
         .filter(task -> hasCurrentSpec(service, task))
         .collect(Collectors.groupingBy(TaskSlots::slot))
@@ -84,7 +84,7 @@ final class TaskSlots {
             slot -> slot.stream().anyMatch(TaskSlots::isActive) && isCrashLoop(service, slot, now));
   }
 
-  private static boolean isCrashLoop(SwarmStackService service, List<JsonNode> slot, Instant now) {
+  private static boolean isCrashLoop(StackServiceJson service, List<JsonNode> slot, Instant now) {
     List<JsonNode> exits =
         slot.stream()
             .filter(task -> hasState(task, "failed") || (isComplete(task) && !service.isJob()))
@@ -103,26 +103,25 @@ final class TaskSlots {
 
   private static Duration lifetime(JsonNode task) {
     return Duration.between(
-        SwarmStackService.time(task.path("CreatedAt")).orElse(Instant.EPOCH),
-        TaskErrors.time(task));
+        StackServiceJson.time(task.path("CreatedAt")).orElse(Instant.EPOCH), TaskErrors.time(task));
   }
 
   /** Returns whether a task exited so recently that it can be the start of a crash loop. */
-  boolean hasRecentExit(SwarmStackService service, Instant now) {
+  boolean hasRecentExit(StackServiceJson service, Instant now) {
     Instant cutoff = now.minus(CRASH_LOOP_LIFETIME.multipliedBy(2));
     return tasksOf(service).stream()
         .filter(task -> hasState(task, "failed") || isComplete(task))
         .anyMatch(task -> TaskErrors.time(task).isAfter(cutoff));
   }
 
-  SortedSet<SwarmNodeId> nodes(SwarmStackService service, boolean withStopping) {
+  SortedSet<SwarmNodeId> nodes(StackServiceJson service, boolean withStopping) {
     return tasksOf(service).stream()
         .filter(task -> isRunning(task) && (withStopping || isActive(task)))
         .map(task -> new SwarmNodeId(task.path("NodeID").asText()))
         .collect(toCollection(TreeSet::new));
   }
 
-  private List<JsonNode> tasksOf(SwarmStackService service) {
+  private List<JsonNode> tasksOf(StackServiceJson service) {
     List<JsonNode> serviceTasks = new ArrayList<>();
     for (JsonNode task : tasks) {
       if (task.path("ServiceID").asText().equals(service.id())) {
@@ -141,7 +140,7 @@ final class TaskSlots {
    * if its task completed and the restart policy allows that.
    */
   private static int desiredCount(
-      SwarmStackService service, List<JsonNode> serviceTasks, Set<String> active) {
+      StackServiceJson service, List<JsonNode> serviceTasks, Set<String> active) {
     Set<String> done =
         slots(
             serviceTasks,
@@ -171,7 +170,7 @@ final class TaskSlots {
     return hasState(task, "running");
   }
 
-  private static boolean hasCurrentSpec(SwarmStackService service, JsonNode task) {
+  private static boolean hasCurrentSpec(StackServiceJson service, JsonNode task) {
     return task.path("Spec").path("ContainerSpec").equals(service.containerSpec());
   }
 

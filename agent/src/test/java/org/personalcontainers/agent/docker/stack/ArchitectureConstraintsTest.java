@@ -23,7 +23,7 @@ class ArchitectureConstraintsTest extends StackDaemonFixture {
                 daemon.client(), _ -> platforms.map(all -> new RegistryResponse.Manifest("", all)))
             .apply(
                 stack,
-                SwarmStackService.parseAll(
+                StackServiceJson.parseAll(
                     new ObjectMapper().readTree("[" + String.join(",", running) + "]")));
     return ComposeYaml.services(result).findFirst().orElseThrow().metadata().constraints();
   }

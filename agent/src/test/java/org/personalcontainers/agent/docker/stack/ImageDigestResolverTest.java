@@ -46,14 +46,14 @@ class ImageDigestResolverTest extends StackDaemonFixture {
   }
 
   /** Returns a service that runs the given image and has the content label {@link #CONTENT}. */
-  private static List<SwarmStackService> runningWith(String image) throws JsonProcessingException {
+  private static List<StackServiceJson> runningWith(String image) throws JsonProcessingException {
     String service = service(2, NO_UPDATE).replace("\"Image\":\"blog:1\"", quoted(image));
     return parseServices(service);
   }
 
-  private static List<SwarmStackService> parseServices(String service)
+  private static List<StackServiceJson> parseServices(String service)
       throws JsonProcessingException {
-    return SwarmStackService.parseAll(new ObjectMapper().readTree("[" + service + "]"));
+    return StackServiceJson.parseAll(new ObjectMapper().readTree("[" + service + "]"));
   }
 
   private static String quoted(String image) {
@@ -61,7 +61,7 @@ class ImageDigestResolverTest extends StackDaemonFixture {
   }
 
   private void assertDeployed(
-      String expected, String image, String content, List<SwarmStackService> running) {
+      String expected, String image, String content, List<StackServiceJson> running) {
     RenderedStack stack =
         new RenderedStack(compose(image, content), new TreeMap<>(), new TreeMap<>());
     assertEquals(compose(expected, content), resolver.pin(running, stack, List.of()).compose());
@@ -104,7 +104,7 @@ class ImageDigestResolverTest extends StackDaemonFixture {
   void servicesWithSameTagShareDigest() throws Exception {
     stubRegistry(NEW);
     String server = service(2, NO_UPDATE).replace("\"Image\":\"blog:1\"", quoted(OLD));
-    List<SwarmStackService> running = parseServices(server.replace("blog_web", "blog_server"));
+    List<StackServiceJson> running = parseServices(server.replace("blog_web", "blog_server"));
     assertDeployed(OLD, "blog:1", OTHER, running);
     assertEquals(List.of(), daemon.requests());
   }

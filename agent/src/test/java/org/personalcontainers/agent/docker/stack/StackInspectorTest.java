@@ -275,6 +275,6 @@ class StackInspectorTest extends StackDaemonFixture {
         Optional.of(
             TraefikLabels.names(
                 "old_web", Map.of("traefik.http.routers.a.rule", "Host(`old.example.org`)"))),
-        SwarmStackService.parse(service).orElseThrow().status().ingressNames());
+        StackServiceJson.parse(service).orElseThrow().status().ingressNames());
   }
 }

@@ -122,9 +122,10 @@ public final class WorkloadApi {
       declare(
               "POST",
               "/v1/exec/{session}",
-              "Send input or the terminal size to an exec session; use the manager and credentials"
-                  + " of its stream; repeat a message that was not accepted; the session ends after"
-                  + " two minutes without a message")
+              "Send standard input or a new terminal size to a running exec session. Send it to the"
+                  + " manager that streams the output, with the same credentials. If the result says"
+                  + " that the input was not accepted, send it again. The session ends if it gets no"
+                  + " request for two minutes")
           .role(DEPLOYER)
           .routing(Routing.LOCAL)
           .parameters(EXEC_SESSION)

@@ -15,7 +15,7 @@ import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.doctor.DiagnosticRequest;
 import org.personalcontainers.core.doctor.HostChecks;
 import org.personalcontainers.core.doctor.HostFacts;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
@@ -219,7 +219,7 @@ record BootstrapProposal(
   static Observation parseObservation(Optional<String> reported) {
     try {
       return reported
-          .map(json -> AgentProtocol.readObservation(json.getBytes(StandardCharsets.UTF_8)))
+          .map(json -> AgentMessageCodec.readObservation(json.getBytes(StandardCharsets.UTF_8)))
           .orElseGet(() -> notObserved("the node has not reported its status yet"));
     } catch (DecodeException e) {
       return notObserved("invalid node status: " + e.getMessage());

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.personalcontainers.core.api.ApiParameters;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepPayload;
@@ -99,7 +99,7 @@ final class AgentClient {
   }
 
   private static ObserveResponse decode(ClientResponse response) throws AgentErrorException {
-    return AgentProtocol.readObserveResponse(response.orThrow().body());
+    return AgentMessageCodec.readObserveResponse(response.orThrow().body());
   }
 
   private static Optional<Observation.IdentityProblem> identityProblem(Exception error) {
@@ -175,10 +175,10 @@ final class AgentClient {
    */
   static StepResult dispatch(
       BoundedHttpClient agent, Fence fence, NodeStep step, StepPayload payload) {
-    byte[] body = AgentProtocol.write(new StepRequest.Known(fence, step), payload);
+    byte[] body = AgentMessageCodec.write(new StepRequest.Known(fence, step), payload);
     try {
       ClientResponse response = agent.call(AgentEndpoints.RUN_STEP.call(), body, STEP_TIMEOUT);
-      return AgentProtocol.readResult(response.orThrow().body());
+      return AgentMessageCodec.readResult(response.orThrow().body());
     } catch (AgentErrorException e) {
       return new StepResult.Retry(describe(e));
     } catch (RequestNotSentException e) {

@@ -237,7 +237,7 @@ final class AgentSession implements AutoCloseable {
             + " or one of its secrets has changed since the step was planned; if this persists,"
             + " run: pcctl stack deploy FILE --name "
             + deploy.stack()
-        : "the certificates have changed since the step was planned";
+        : "a certificate was added, renewed or removed before it could be installed; the leader sends the current ones next";
   }
 
   private StepResult join(

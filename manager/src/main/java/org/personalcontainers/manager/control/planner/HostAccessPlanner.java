@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HostAccess;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -20,7 +20,7 @@ import org.personalcontainers.core.step.HostStep;
 final class HostAccessPlanner implements ResourcePlanner {
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
-    HostAccessPlacement placement = new HostAccessPlacement(input);
+    DeviceAndLanPlacement placement = new DeviceAndLanPlacement(input);
     List<HostAccess> desired = placement.desired();
     for (NodeName node : input.spec().nodes().keySet()) {
       List<HostAccessStatus.Grant> recorded =

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
@@ -28,7 +28,7 @@ final class MacvlanRoutePlanner implements ResourcePlanner {
   @Override
   public void plan(PlanningInput input, PlanBuilder builder) {
     List<IpAddress> addresses =
-        new HostAccessPlacement(input)
+        new DeviceAndLanPlacement(input)
             .desired().stream().flatMap(it -> it.lanAddress().stream()).toList();
     for (NodeSpec node : input.spec().nodes().values()) {
       input

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 
@@ -12,7 +12,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 final class HostAccessHealthCheck implements HealthCheck {
   @Override
   public void check(HealthInput input, FindingCollector findings) {
-    HostAccessPlacement placement = new HostAccessPlacement(input.cluster());
+    DeviceAndLanPlacement placement = new DeviceAndLanPlacement(input.cluster());
     for (StackName stack : input.cluster().stacks().keySet()) {
       placement
           .desired(stack)

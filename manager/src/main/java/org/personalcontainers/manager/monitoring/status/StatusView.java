@@ -30,7 +30,8 @@ public record StatusView(ClusterAccess cluster, NodeName self) {
   /** Returns the status without findings and usage, because the health checks read it. */
   public ClusterStatus of(ClusterSnapshot snapshot, Optional<NodeName> leader) {
     LeaderProblems problems = LeaderProblems.of(snapshot.input(), cluster, self);
-    List<ClusterStatus.Node> nodes = new NodeView(snapshot.input(), problems).withSource(snapshot);
+    List<ClusterStatus.Node> nodes =
+        new NodeListBuilder(snapshot.input(), problems).withSource(snapshot);
     List<PlanResponse.Step> next =
         snapshot.plan().steps().stream()
             .filter(problems::countsAsWork)

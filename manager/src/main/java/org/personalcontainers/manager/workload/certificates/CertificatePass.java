@@ -218,7 +218,7 @@ final class CertificatePass {
           handleFailure(
               action.name(),
               action.order(),
-              "unexpected ACME response: got a certificate instead of an order");
+              "internal error: the ACME client returned a certificate when it was only asked to start an order");
     }
   }
 

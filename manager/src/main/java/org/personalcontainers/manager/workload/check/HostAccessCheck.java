@@ -12,7 +12,7 @@ import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.HostAccessKeys;
 import org.personalcontainers.core.json.ProbeResponse;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.IpAddress;
@@ -48,7 +48,7 @@ final class HostAccessCheck implements DeploymentCheck {
       Map<ServiceName, HostAccess> services,
       IpAddress address,
       ServiceName service) {
-    HostAccessPlacement placement = new HostAccessPlacement(input.cluster());
+    DeviceAndLanPlacement placement = new DeviceAndLanPlacement(input.cluster());
     ClusterSpec spec = input.spec();
     return Stream.of(
             spec.nodes().values().stream()
@@ -87,7 +87,7 @@ final class HostAccessCheck implements DeploymentCheck {
     List<String> warnings = new ArrayList<>();
     HostAccessKeys.of(input.revision().stack())
         .forEach((service, access) -> {
-          HostAccessPlacement placement = new HostAccessPlacement(input.cluster());
+          DeviceAndLanPlacement placement = new DeviceAndLanPlacement(input.cluster());
           access
               .lanAddress()
               .ifPresent(
@@ -111,7 +111,7 @@ final class HostAccessCheck implements DeploymentCheck {
 
   private static List<String> checkLan(
       DeploymentInput input, ApiContext context, ServiceName service, IpAddress address) {
-    HostAccessPlacement placement = new HostAccessPlacement(input.cluster());
+    DeviceAndLanPlacement placement = new DeviceAndLanPlacement(input.cluster());
     List<String> warnings = new ArrayList<>();
     List<NodeName> wired = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
@@ -161,7 +161,7 @@ final class HostAccessCheck implements DeploymentCheck {
 
   /** The stack's own container can answer. One with a named address may have set it itself. */
   private static boolean mayBeOwn(
-      DeploymentInput input, HostAccessPlacement placement, IpAddress address) {
+      DeploymentInput input, DeviceAndLanPlacement placement, IpAddress address) {
     return usersIn(placement.desired(input.name()), address).findAny().isPresent()
         || (input.cluster().stacks().get(input.name()) instanceof DesiredStack.Running
             && placement
@@ -171,7 +171,7 @@ final class HostAccessCheck implements DeploymentCheck {
   }
 
   private static Optional<ProbeResponse.Address> probe(
-      ApiContext context, HostAccessPlacement placement, NodeSpec node, IpAddress address) {
+      ApiContext context, DeviceAndLanPlacement placement, NodeSpec node, IpAddress address) {
     return placement
         .status(node.name())
         .flatMap(status -> status.wiredLanOf(address))

@@ -25,7 +25,7 @@ import org.personalcontainers.core.compose.yaml.VolumeDefinitionCheck;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.compose.yaml.VolumeRewriter;
 import org.personalcontainers.core.ledger.VolumeRecord;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
@@ -300,7 +300,7 @@ public record VolumePlacement(
   private boolean hasHostAccess(Group group, NodeName node) {
     return group.members().stream()
         .flatMap(service -> service.resources().hostAccess().stream())
-        .allMatch(access -> new HostAccessPlacement(input).canProvide(access, node));
+        .allMatch(access -> new DeviceAndLanPlacement(input).canProvide(access, node));
   }
 
   private static boolean isSchedulable(SwarmNode member) {

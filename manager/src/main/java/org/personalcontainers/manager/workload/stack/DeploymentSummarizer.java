@@ -11,7 +11,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SystemPaths;
 import org.personalcontainers.core.compose.yaml.HostAccessKeys;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.BlockVolumeName;
@@ -59,7 +59,7 @@ public record DeploymentSummarizer(
     if (rendered.file().services().values().stream()
         .filter(it -> moves.test(it.name()))
         .flatMap(it -> it.resources().hostAccess().stream())
-        .anyMatch(access -> new HostAccessPlacement(input).providers(access).size() < 2)) {
+        .anyMatch(access -> new DeviceAndLanPlacement(input).providers(access).size() < 2)) {
       return DeploymentSummary.Failover.HARDWARE;
     }
     return survive.contains(Optional.empty())

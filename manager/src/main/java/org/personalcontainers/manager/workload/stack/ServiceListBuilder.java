@@ -15,7 +15,7 @@ import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.plan.BlockPlacement;
-import org.personalcontainers.core.plan.HostAccessPlacement;
+import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.StartOrder;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -75,7 +75,7 @@ public final class ServiceListBuilder {
     if (access == null || (service.state() != State.STARTING && service.state() != State.FAILED)) {
       return service;
     }
-    HostAccessPlacement placement = new HostAccessPlacement(input);
+    DeviceAndLanPlacement placement = new DeviceAndLanPlacement(input);
     boolean isMissing = placement.isMissing(access, Optional.ofNullable(observed));
     Optional<String> detail;
     if (isMissing) {

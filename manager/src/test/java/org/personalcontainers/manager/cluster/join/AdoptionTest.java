@@ -27,7 +27,7 @@ import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.check.PlanValidator;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.doctor.HostFacts;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.node.Observation;
@@ -207,7 +207,7 @@ final class AdoptionTest {
             Optional.empty());
     String json =
         new String(
-            AgentProtocol.write(new Observation.Reachable(status, List.of())),
+            AgentMessageCodec.write(new Observation.Reachable(status, List.of())),
             StandardCharsets.UTF_8);
     return new JoinCandidate(
         node.node(), node.key(), Duration.ZERO, Optional.of(facts.attachTo(json)));

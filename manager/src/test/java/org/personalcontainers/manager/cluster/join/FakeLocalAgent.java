@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.doctor.HostFacts;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.status.NodeStatus;
@@ -43,7 +43,7 @@ final class FakeLocalAgent implements LocalAgentClient {
   private Optional<String> observation = Optional.empty();
 
   void setStatus(NodeStatus status) {
-    byte[] json = AgentProtocol.write(new Observation.Reachable(status, List.of()));
+    byte[] json = AgentMessageCodec.write(new Observation.Reachable(status, List.of()));
     observation = Optional.of(new String(json, StandardCharsets.UTF_8));
   }
 

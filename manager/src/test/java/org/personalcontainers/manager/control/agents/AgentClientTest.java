@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.spec.NodeName;
@@ -45,7 +45,7 @@ class AgentClientTest {
                 socket,
                 PosixFilePermissions.fromString("rw-------"),
                 ServerLimits.forDaemon(),
-                request -> ServerResponse.json(AgentProtocol.write(observed)));
+                request -> ServerResponse.json(AgentMessageCodec.write(observed)));
         BoundedHttpClient client = BoundedHttpClient.unix(socket)) {
       return AgentClient.observe(
           client,

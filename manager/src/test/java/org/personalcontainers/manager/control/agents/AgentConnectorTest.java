@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.ledger.ClusterId;
@@ -68,7 +68,7 @@ final class AgentConnectorTest {
           () -> {});
   private volatile ServerResponse observation =
       ServerResponse.json(
-          AgentProtocol.write(
+          AgentMessageCodec.write(
               new ObserveResponse("a", Optional.of(OWN_FENCE), FreshNodes.observation(PI1))));
   private BoundedHttpServer server;
   private volatile boolean fenced;

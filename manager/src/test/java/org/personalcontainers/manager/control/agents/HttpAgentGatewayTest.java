@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.json.ObserveResponse;
 import org.personalcontainers.core.json.StepEnvelope;
@@ -121,7 +121,7 @@ final class HttpAgentGatewayTest {
 
   private static ServerResponse observation(String hash, Fence fence) {
     return ServerResponse.json(
-        AgentProtocol.write(
+        AgentMessageCodec.write(
             new ObserveResponse(
                 hash, Optional.of(fence), SIGNER.sign(fence), FreshNodes.observation(PI1))));
   }
@@ -212,9 +212,9 @@ final class HttpAgentGatewayTest {
     startAgent(
         PI1,
         request -> {
-          StepEnvelope envelope = AgentProtocol.readEnvelope(request.body());
+          StepEnvelope envelope = AgentMessageCodec.readEnvelope(request.body());
           return envelope.request().equals(new StepRequest.Known(OWN_FENCE, HOSTS))
-              ? ServerResponse.json(AgentProtocol.write(new StepResult.Done()))
+              ? ServerResponse.json(AgentMessageCodec.write(new StepResult.Done()))
               : ServerResponse.text(400, envelope.toString());
         });
     dispatch(HOSTS, 1_000);
@@ -299,8 +299,8 @@ final class HttpAgentGatewayTest {
   }
 
   private ServerResponse recordPayload(ServerRequest request) {
-    events.add(AgentProtocol.readEnvelope(request.body()).payload());
-    return ServerResponse.json(AgentProtocol.write(new StepResult.Done()));
+    events.add(AgentMessageCodec.readEnvelope(request.body()).payload());
+    return ServerResponse.json(AgentMessageCodec.write(new StepResult.Done()));
   }
 
   private ServerResponse recordUnexpected(ServerRequest request) {

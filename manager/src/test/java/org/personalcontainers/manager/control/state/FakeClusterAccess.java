@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.health.StateVersion;
-import org.personalcontainers.core.json.AgentProtocol;
+import org.personalcontainers.core.json.AgentMessageCodec;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
@@ -96,7 +96,7 @@ public final class FakeClusterAccess implements ClusterAccess {
     try (Stream<Path> files = Files.list(folder.resolve("observations"))) {
       for (Path file : files.toList()) {
         NodeName node = new NodeName(file.getFileName().toString().replace(".json", ""));
-        cluster.observations.put(node, AgentProtocol.readObservation(Files.readAllBytes(file)));
+        cluster.observations.put(node, AgentMessageCodec.readObservation(Files.readAllBytes(file)));
       }
       String yaml = Files.readString(folder.resolve("cluster.yml"));
       Ledger ledger =

@@ -29,7 +29,7 @@ import org.personalcontainers.manager.control.agents.FakeAgents;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.FakeIngressClient;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;
-import org.personalcontainers.manager.monitoring.status.NodeView;
+import org.personalcontainers.manager.monitoring.status.NodeListBuilder;
 import org.personalcontainers.manager.store.events.EventLog;
 import org.personalcontainers.manager.workload.stack.StackListBuilder;
 
@@ -70,7 +70,7 @@ class SlowNodesTest {
   }
 
   private List<NodeState> states() throws InterruptedException {
-    return NodeView.all(monitor.verifiedSnapshot()).stream()
+    return NodeListBuilder.all(monitor.verifiedSnapshot()).stream()
         .map(ClusterStatus.Node::state)
         .toList();
   }
@@ -98,7 +98,7 @@ class SlowNodesTest {
     timeOutEverywhere();
 
     assertEquals(Collections.nCopies(3, NodeState.SLOW), states());
-    assertEquals(Optional.of(7L), NodeView.all(monitor.snapshot()).getFirst().ageSeconds());
+    assertEquals(Optional.of(7L), NodeListBuilder.all(monitor.snapshot()).getFirst().ageSeconds());
     assertEquals(stacks, StackListBuilder.of(context, monitor.snapshot()).all());
     assertEquals(
         VolumeStatusList.Health.HEALTHY,

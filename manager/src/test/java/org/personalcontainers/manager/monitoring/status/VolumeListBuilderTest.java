@@ -58,7 +58,7 @@ class VolumeListBuilderTest {
         List.of(MOUNTED, MOUNTED, MOUNTED),
         shared.mounts().stream().map(VolumeList.NodeMount::state).toList());
     NodeDetails.Facts facts =
-        new NodeView(planningInput(GROWN)).facts(new NodeName("pi3")).orElseThrow();
+        new NodeListBuilder(planningInput(GROWN)).facts(new NodeName("pi3")).orElseThrow();
     assertEquals(
         Fact.known(List.of(new NodeDetails.Mount(new HostPath("/srv/shared"), MOUNTED))),
         facts.mounts());

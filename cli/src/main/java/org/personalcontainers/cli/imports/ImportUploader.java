@@ -25,8 +25,12 @@ import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
-/** Connects a program on the Compose host with an upload to the cluster. */
-record MountCopier(Invocation cli, SourceProject project, StackName stack, PendingImport attempt) {
+/**
+ * Uploads the data of an import: a program on the Compose host writes it, and the cluster stores
+ * it.
+ */
+record ImportUploader(
+    Invocation cli, SourceProject project, StackName stack, PendingImport attempt) {
   RemotePath target(MountCopy copy) {
     return new RemotePath(cli, stack, copy.mount());
   }

@@ -32,13 +32,13 @@ import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
 
 /** Builds the API representation of the nodes. */
-public record NodeView(PlanningInput input, LeaderProblems problems) {
-  public NodeView(PlanningInput input) {
+public record NodeListBuilder(PlanningInput input, LeaderProblems problems) {
+  public NodeListBuilder(PlanningInput input) {
     this(input, new LeaderProblems(Map.of(), Map.of(), new TreeMap<>(), Map.of()));
   }
 
   public static List<ClusterStatus.Node> all(ClusterSnapshot snapshot) {
-    return new NodeView(snapshot.input()).withSource(snapshot);
+    return new NodeListBuilder(snapshot.input()).withSource(snapshot);
   }
 
   /** Marks observations cached from another manager, because they may be outdated. */
@@ -92,7 +92,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
 
   private ClusterStatus.Node fromSpec(NodeSpec node) {
     Optional<SwarmNode> member = input.member(node.name());
-    SortedMap<LabelName, String> labels = member.map(NodeView::labels).orElse(node.labels());
+    SortedMap<LabelName, String> labels = member.map(NodeListBuilder::labels).orElse(node.labels());
     NodeState reachability =
         input.status(node.name()).isPresent() ? NodeState.READY : NodeState.UNREACHABLE;
     return new ClusterStatus.Node(
@@ -178,7 +178,7 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
             instanceof Observation.Reachable(NodeStatus status, List<AgentJob> jobs)
         ? jobs.stream()
             .filter(job -> problems.countsAsWork(job.step()))
-            .map(NodeView::toActivity)
+            .map(NodeListBuilder::toActivity)
             .toList()
         : List.of();
   }
@@ -195,9 +195,9 @@ public record NodeView(PlanningInput input, LeaderProblems problems) {
             new NodeDetails.Facts(
                 status.swarm(),
                 status.pool().map(pool -> pool.peers().size()),
-                status.bricks().map(NodeView::bricks),
+                status.bricks().map(NodeListBuilder::bricks),
                 status.mounts().map(this::mounts),
-                status.machine().ifKnown().map(NodeView::machineDetails),
+                status.machine().ifKnown().map(NodeListBuilder::machineDetails),
                 status.host().flatMap(HostStatus::unmounted),
                 status.networks().map(networks -> List.copyOf(networks.keySet())),
                 status

@@ -22,7 +22,7 @@ import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.SwarmNode;
 
 /** Decides which nodes can give a service its devices and its LAN address. */
-public record HostAccessPlacement(PlanningInput input) {
+public record DeviceAndLanPlacement(PlanningInput input) {
   public Optional<HostAccessStatus> status(NodeName node) {
     return input.known(node, NodeStatus::host).flatMap(HostStatus::access);
   }

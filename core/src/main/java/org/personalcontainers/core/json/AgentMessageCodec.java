@@ -23,7 +23,7 @@ import org.personalcontainers.core.step.StepResult;
  * version than the writer. The read methods throw only {@link DecodeException}, whatever the input
  * is. This class is thread-safe.
  */
-public final class AgentProtocol {
+public final class AgentMessageCodec {
   private static final String STORAGE = "storage";
   private static final String IMAGES = "images";
   private static final String REGISTRIES = "registries";
@@ -34,7 +34,7 @@ public final class AgentProtocol {
   private static final String STACK = "stack";
   private static final String CERTIFICATES = "certificates";
 
-  private AgentProtocol() {}
+  private AgentMessageCodec() {}
 
   public static byte[] write(Observation observation) {
     return bytes(tree(Observation.class, observation));
@@ -105,8 +105,8 @@ public final class AgentProtocol {
       var fields = ((JsonValue.Fields) json).fields();
       return new ObserveResponse(
           "",
-          optionalField(fields, "fence").map(AgentProtocol::fence),
-          optionalField(fields, "signature").flatMap(AgentProtocol::text),
+          optionalField(fields, "fence").map(AgentMessageCodec::fence),
+          optionalField(fields, "signature").flatMap(AgentMessageCodec::text),
           newerAgent(e));
     }
   }

@@ -32,8 +32,8 @@ import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.TaskDistribution;
 import org.personalcontainers.core.status.TaskError;
 
-/** An entry of {@code GET /services} that belongs to a stack. */
-public record SwarmStackService(
+/** A stack's service as Docker's {@code GET /services} returns it, and its status. */
+public record StackServiceJson(
     StackName stack, ServiceName name, ServiceStatus status, JsonNode json) {
   /** The label that {@code docker stack} puts on a stack's objects. */
   static final String STACK_LABEL = "com.docker.stack.namespace";
@@ -44,15 +44,15 @@ public record SwarmStackService(
    * Omits services whose names are not valid stack and service names, because pcctl cannot have
    * deployed them.
    */
-  public static List<SwarmStackService> parseAll(Iterable<JsonNode> list) {
-    List<SwarmStackService> services = new ArrayList<>();
+  public static List<StackServiceJson> parseAll(Iterable<JsonNode> list) {
+    List<StackServiceJson> services = new ArrayList<>();
     for (JsonNode service : list) {
       parse(service).ifPresent(services::add);
     }
     return services;
   }
 
-  static Optional<SwarmStackService> parse(JsonNode service) {
+  static Optional<StackServiceJson> parse(JsonNode service) {
     JsonNode spec = service.path("Spec");
     String stack = spec.path("Labels").path(STACK_LABEL).asText();
     String name = spec.path("Name").asText();
@@ -60,7 +60,7 @@ public record SwarmStackService(
       return Optional.empty();
     }
     return InvalidValueException.ifValid(() ->
-            new SwarmStackService(
+            new StackServiceJson(
                 new StackName(stack),
                 new ServiceName(name.substring(stack.length() + 1)),
                 status(service, spec),
@@ -73,7 +73,7 @@ public record SwarmStackService(
   }
 
   /** The runs of a scheduled job say nothing about its deployment, and are reported separately. */
-  private SwarmStackService idle() {
+  private StackServiceJson idle() {
     return with(
         status.toBuilder()
             .desired(0)
@@ -97,7 +97,7 @@ public record SwarmStackService(
         SwarmNodeMapper.version(service),
         Optional.of(spec.path("Mode").path("Replicated").path("Replicas"))
             .filter(JsonNode::isNumber)
-            .map(SwarmStackService::nonNegative),
+            .map(StackServiceJson::nonNegative),
         time(service.at("/UpdateStatus/StartedAt")),
         Optional.empty(),
         LocalDataPlacement.pinnedTo(spec),
@@ -260,7 +260,7 @@ public record SwarmStackService(
   Optional<String> imageOf(String content) {
     return Stream.of(json.path("Spec"), json.path("PreviousSpec"))
         .filter(spec -> spec.path("Labels").path(ServiceHashLabel.NAME).asText().equals(content))
-        .map(SwarmStackService::image)
+        .map(StackServiceJson::image)
         .filter(image -> !image.isEmpty())
         .findFirst();
   }
@@ -269,7 +269,7 @@ public record SwarmStackService(
    * Returns a copy with only the JSON fields that are needed to evaluate tasks. The full JSON of
    * all services would fill the agent's heap.
    */
-  SwarmStackService trimmed() {
+  StackServiceJson trimmed() {
     JsonNode spec = json.path("Spec");
     ObjectNode copy = JsonNodeFactory.instance.objectNode();
     copy.set("ID", json.path("ID"));
@@ -286,11 +286,11 @@ public record SwarmStackService(
     task.set("Placement", spec.at("/TaskTemplate/Placement"));
     copySpec.set("UpdateConfig", spec.path("UpdateConfig"));
     copySpec.set("EndpointSpec", spec.path("EndpointSpec"));
-    return new SwarmStackService(stack, name, status, copy);
+    return new StackServiceJson(stack, name, status, copy);
   }
 
   /** Returns the service with the nodes of its running tasks. */
-  SwarmStackService withPlacement(TaskSlots slots) {
+  StackServiceJson withPlacement(TaskSlots slots) {
     JsonNode spec = json.path("Spec");
     boolean staysUp =
         status
@@ -317,11 +317,11 @@ public record SwarmStackService(
     return time(json.at("/UpdateStatus/CompletedAt"));
   }
 
-  public SwarmStackService with(Optional<TaskError> error, Optional<ServiceStatus.Exit> lastExit) {
+  public StackServiceJson with(Optional<TaskError> error, Optional<ServiceStatus.Exit> lastExit) {
     return with(status.toBuilder().error(error).lastExit(lastExit).build());
   }
 
-  SwarmStackService with(int desired, int running, Rollout rollout, boolean awaitsHealthcheck) {
+  StackServiceJson with(int desired, int running, Rollout rollout, boolean awaitsHealthcheck) {
     return with(
         status.toBuilder()
             .desired(desired)
@@ -331,8 +331,8 @@ public record SwarmStackService(
             .build());
   }
 
-  private SwarmStackService with(ServiceStatus other) {
-    return new SwarmStackService(stack, name, other, json);
+  private StackServiceJson with(ServiceStatus other) {
+    return new StackServiceJson(stack, name, other, json);
   }
 
   private boolean isMovable() {
