@@ -5,7 +5,7 @@ import { refresh, useQuery } from "../api/useQuery";
 import { ActionButton, type Action } from "../components/actions";
 import { Button, Card, Command, Empty, Loaded, Page, State, Table, Time } from "../components/basics";
 import { Subject } from "../components/cluster";
-import { setAlerts } from "../components/setup";
+import { setAlerts } from "./setup";
 import { label, pcctl, printable, sentence } from "../format";
 
 const PAGE_SIZE = 100;

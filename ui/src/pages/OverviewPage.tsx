@@ -13,7 +13,7 @@ import {
   sum,
   withFindings,
 } from "../components/cluster";
-import { Checklist } from "../components/setup";
+import { Checklist } from "./setup";
 import { bytes, duration, label, plural } from "../format";
 
 const MAX_NODES = 9;

@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
 import { api, type Schemas } from "../../api/client";
+import { LOGIN } from "../../components/access";
 import type { Action } from "../../components/actions";
 import { Card } from "../../components/basics";
 import { Fields, type Field, type Values } from "../../components/fields";
 import { PlanForm } from "../../components/PlanForm";
 import { stackChange } from "../../components/plans";
 import { pcctl } from "../../format";
-import { LOGIN } from "../stack/AccessTab";
 import { toChange, toOptions, toValues } from "./appChange";
 
 const MAIN: Field[] = [

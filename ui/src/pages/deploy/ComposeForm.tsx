@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
 import { api, type Schemas } from "../../api/client";
+import { LOGIN } from "../../components/access";
 import type { Action } from "../../components/actions";
 import { Fields, type Field, type Values } from "../../components/fields";
 import { stackChange } from "../../components/plans";
 import { useDraft, whenApplied, YamlForm } from "../../components/YamlForm";
 import { keyValues, pcctl } from "../../format";
-import { LOGIN } from "../stack/AccessTab";
 
 const TEMPLATE = `services:
   web:

@@ -1,7 +1,7 @@
 import { Lock } from "lucide-preact";
 import { hasRole } from "../../api/client";
 import { Card, Empty, Notice, Page, Tabs } from "../../components/basics";
-import { hasIngress } from "../../components/setup";
+import { hasIngress } from "../setup";
 import { Sources } from "../../components/sources";
 import { AppForm } from "./AppForm";
 import { CatalogueEntry, CatalogueList } from "./catalogue";

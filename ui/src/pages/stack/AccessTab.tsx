@@ -1,31 +1,21 @@
 import { useState } from "preact/hooks";
 import { api, data, type Schemas } from "../../api/client";
 import { refresh, useQuery } from "../../api/useQuery";
+import { LOGIN, type Setting } from "../../components/access";
 import type { Action } from "../../components/actions";
 import { Card, Loaded } from "../../components/basics";
 import { isApp } from "../../components/cluster";
-import { Fields, type Field, type Values } from "../../components/fields";
+import { Fields, type Values } from "../../components/fields";
 import { PlanForm } from "../../components/PlanForm";
 import { stackChange } from "../../components/plans";
 import { pcctl } from "../../format";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 const list = (text: string) =>
   text
     .split(/[\s,]+/)
     .filter(Boolean)
     .join(",");
-
-/** Each field has the name of the variable in which the stack keeps it. */
-type Setting = Field & { stored: (value: string) => string; option: (stored: string) => string };
-
-export const LOGIN: Setting = {
-  name: "PCCTL_LOGIN",
-  label: "Require the cluster's login",
-  type: "checkbox",
-  stored: (value) => (value === "true" ? "cluster" : "none"),
-  option: (stored) => `--auth=${stored}`,
-};
 
 const DETAILS: Setting[] = [
   {

@@ -3,7 +3,7 @@ import { api, data, type Schemas } from "../../api/client";
 import { refresh, useQuery } from "../../api/useQuery";
 import { Card, Empty, Loaded } from "../../components/basics";
 import { ComposeForm } from "../deploy/ComposeForm";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 export function ComposeTab({ stack: { name: stack, source, state } }: StackProps) {
   const details = useQuery(

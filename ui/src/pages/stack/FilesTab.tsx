@@ -18,7 +18,7 @@ import {
 } from "../../components/basics";
 import { bytes, pcctl, percent, plural, printable } from "../../format";
 import { save } from "../../save";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 type Entry = Schemas["FileListing.Entry"];
 

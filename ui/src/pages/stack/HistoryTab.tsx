@@ -7,7 +7,7 @@ import { Button, Card, Diff, Empty, Loaded, State, Table, Time } from "../../com
 import { stackChange } from "../../components/plans";
 import { setDraft } from "../../components/YamlForm";
 import { pcctl, printable, withoutDigest } from "../../format";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 const rollBack = (stack: string, revision: number): Action => ({
   title: `Roll back to revision ${revision}`,

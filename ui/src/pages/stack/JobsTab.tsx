@@ -5,7 +5,7 @@ import { useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
 import { Card, Loaded, NodeLink, State, Table, Time } from "../../components/basics";
 import { duration, pcctl, printable } from "../../format";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 const runNow = (stack: string, service: string): Action => ({
   title: `Run ${service} now`,

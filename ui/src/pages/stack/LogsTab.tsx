@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { api, data, delay, type Schemas } from "../../api/client";
 import { Button, Card, Command, ErrorNotice, Notice } from "../../components/basics";
 import { pcctl, printable } from "../../format";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 const MAX_LINES = 2000;
 const RETRY_DELAY = 2000;

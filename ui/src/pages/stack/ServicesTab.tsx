@@ -8,7 +8,7 @@ import { Findings, findingsAbout, imageUpdatesOf, withFindings } from "../../com
 import { stackChange } from "../../components/plans";
 import { serviceMetrics, UsageCharts } from "../../components/usage";
 import { pcctl, plural, printable, sentence, withoutDigest } from "../../format";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 type Task = Schemas["StackTasks.Task"];
 

@@ -4,7 +4,7 @@ import { Loaded } from "../../components/basics";
 import { isApp } from "../../components/cluster";
 import { AppForm } from "../deploy/AppForm";
 import { CatalogueEntry } from "../deploy/catalogue";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 function AppSettings({ stack }: { stack: string }) {
   const app = useQuery(

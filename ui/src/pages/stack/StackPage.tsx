@@ -1,6 +1,6 @@
 import { KeyRound, Lock, Play, RotateCw, SearchX, Square, Trash2, User } from "lucide-preact";
 import { lazy } from "preact-iso";
-import { api, data, hasRole, type Schemas } from "../../api/client";
+import { api, data, hasRole } from "../../api/client";
 import { stacks } from "../../api/live";
 import { refresh, useQuery } from "../../api/useQuery";
 import { ActionButton, type Action } from "../../components/actions";
@@ -16,12 +16,11 @@ import { FilesTab } from "./FilesTab";
 import { HistoryTab } from "./HistoryTab";
 import { JobsTab } from "./JobsTab";
 import { LogsTab } from "./LogsTab";
+import type { StackProps } from "./props";
 import { ServicesTab } from "./ServicesTab";
 import { SettingsTab } from "./SettingsTab";
 
 const TerminalTab = lazy(() => import("./TerminalTab"));
-
-export type StackProps = { stack: Schemas["StackList.Stack"] };
 
 const TABS = [
   { id: "services", name: "Services", Content: ServicesTab, role: "viewer" },

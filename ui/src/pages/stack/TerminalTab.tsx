@@ -8,7 +8,7 @@ import { isReadOnly } from "../../api/live";
 import { Button, Card, Command, Empty, ErrorNotice, Loaded } from "../../components/basics";
 import { fromBase64, pcctl, toBase64 } from "../../format";
 import { taskName, useTasks } from "./ServicesTab";
-import type { StackProps } from "./StackPage";
+import type { StackProps } from "./props";
 
 type Task = Schemas["StackTasks.Task"];
 type Input = Schemas["ExecInput.Stdin" | "ExecInput.Resize" | "ExecInput.KeepAlive"];

@@ -3,11 +3,11 @@ import { api, data, hasRole, type Schemas } from "../api/client";
 import { stacks, status } from "../api/live";
 import { refresh, useQuery } from "../api/useQuery";
 import { toBase64 } from "../format";
-import { setUp } from "../pages/BackupsPage";
-import { setVip } from "../pages/NodesPage";
-import { ActionButton, type Action } from "./actions";
-import { Card } from "./basics";
-import { setDomain } from "./domain";
+import { setUp } from "./BackupsPage";
+import { setVip } from "./NodesPage";
+import { ActionButton, type Action } from "../components/actions";
+import { Card } from "../components/basics";
+import { setDomain } from "../components/domain";
 
 export const hasIngress = () =>
   stacks.value!.stacks.some(({ name }) => name === "core" || name === "haproxy");

@@ -13,7 +13,7 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.step.StepResult;
 
 /** Fuzzes the messages between agents and managers. */
-class AgentProtocolFuzzTest {
+class AgentMessageCodecFuzzTest {
   private static final int SAMPLES = 20;
 
   private static List<byte[]> samples(Class<?> message) {
