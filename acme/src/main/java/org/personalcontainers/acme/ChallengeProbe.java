@@ -20,7 +20,7 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.StatusLine;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.personalcontainers.core.cert.ChallengeToken;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 
 /**
  * Requests a challenge token from an address in the same way as an ACME server.

@@ -12,7 +12,7 @@ import org.personalcontainers.acme.dns.WritableZone;
 import org.personalcontainers.acme.dns.WritableZoneFactory;
 import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.acme.SolverConfig;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.challenge.Dns01Challenge;

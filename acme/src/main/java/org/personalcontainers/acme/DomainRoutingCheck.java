@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.personalcontainers.acme.dns.DomainResolution;
 import org.personalcontainers.acme.dns.ExceptionMessages;
 import org.personalcontainers.core.cert.ChallengeToken;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * Checks that a domain points to the cluster before the ACME server validates it. Behind NAT the

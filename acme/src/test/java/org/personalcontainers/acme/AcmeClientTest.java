@@ -27,7 +27,7 @@ import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.acme.SolverConfig;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.PrivateKeyPem;
-import org.personalcontainers.core.spec.EmailAddress;
+import org.personalcontainers.core.value.EmailAddress;
 
 /** Tests against a stub ACME server that returns 404 for every path that a test does not stub. */
 class AcmeClientTest {

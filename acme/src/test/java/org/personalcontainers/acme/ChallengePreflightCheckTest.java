@@ -18,8 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.acme.Http01Solver.ChallengePreflightCheck;
 import org.personalcontainers.core.cert.ChallengeToken;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
 
 class ChallengePreflightCheckTest {
   private static final ChallengeToken TOKEN = new ChallengeToken("a-token-that-is-long-enough");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.WritableZone;
 import org.personalcontainers.core.acme.AcmeResponse;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
 import org.shredzone.acme4j.exception.AcmeServerException;

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.acme.Http01Solver.ChallengePreflightCheck;
 import org.personalcontainers.acme.dns.DomainResolution;
 import org.personalcontainers.core.cert.ChallengeToken;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
 
 class DomainRoutingCheckTest {
   private static final DomainName NAME = new DomainName("blog.example.org");

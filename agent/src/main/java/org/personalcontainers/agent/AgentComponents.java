@@ -41,9 +41,9 @@ import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 
 /** Creates and connects the long-lived parts of the agent, which its routes and loops share. */

@@ -5,8 +5,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.personalcontainers.agent.join.JoinFileLoader;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The paths that the agent uses and the port that it listens on.

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.JoinService.ClonedDiskCheck;
 import org.personalcontainers.agent.join.MembershipStore;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.identity.TlsIdentity;
 import org.personalcontainers.transport.join.JoinAdmission;
 

@@ -38,7 +38,7 @@ import org.personalcontainers.cli.user.UiCommand;
 import org.personalcontainers.cli.user.UserCommands;
 import org.personalcontainers.cli.volume.VolumeCommands;
 import org.personalcontainers.core.process.BuildVersion;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.value.SpellingSuggester;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;

@@ -19,7 +19,7 @@ import org.personalcontainers.cli.output.UsageLabels;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.monitoring.ClusterUsage;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** {@code pcctl top}. */
 final class TopCommand {

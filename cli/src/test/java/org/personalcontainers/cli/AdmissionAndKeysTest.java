@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** Tests the commands for unreachable nodes, pending nodes and join keys. */

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 
 /** Tests {@code pcctl app update}, repeated deployments and their plans against the real API. */
 final class AppUpdateTest extends ShopStackFixture {

@@ -26,10 +26,10 @@ import org.personalcontainers.core.doctor.DiagnosticCheck;
 import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 

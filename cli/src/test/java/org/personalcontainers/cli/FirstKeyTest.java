@@ -16,9 +16,9 @@ import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Tests the creation of a join key before a cluster exists. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;

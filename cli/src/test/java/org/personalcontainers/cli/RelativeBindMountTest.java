@@ -25,10 +25,10 @@ import org.personalcontainers.core.api.workload.UploadPiece;
 import org.personalcontainers.core.api.workload.UploadResult;
 import org.personalcontainers.core.api.workload.UploadResult.UploadState;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 
 /** Tests bind mounts of local paths against the real API, with an agent that records the pieces. */

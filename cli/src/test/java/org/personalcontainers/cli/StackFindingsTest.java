@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.TaskError;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 
 /** Tests that the stack commands explain a service with its finding. */
 final class StackFindingsTest extends ShopStackFixture {

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
 
 /** Tests that the lists of stacks and apps show what the health monitor knows. */

@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** Tests the lifecycle of a deployed stack against the real API. */
 final class StackLifecycleTest extends ShopStackFixture {

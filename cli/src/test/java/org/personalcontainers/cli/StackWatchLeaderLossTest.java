@@ -29,7 +29,7 @@ import org.personalcontainers.cli.stack.StackProgressWatcher;
 import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.ManagerApi;
 import org.personalcontainers.transport.http.RequestHandler;

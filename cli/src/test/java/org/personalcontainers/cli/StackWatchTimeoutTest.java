@@ -27,7 +27,7 @@ import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.api.workload.StackList.State;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerResponse;
 

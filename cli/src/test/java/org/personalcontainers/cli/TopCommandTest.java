@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliEnvironment;
 import org.personalcontainers.cli.command.ExitCode;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.monitoring.usage.FakeUsageSource;
 
 /** Tests {@code pcctl top} against the real API. */

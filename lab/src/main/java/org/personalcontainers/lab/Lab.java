@@ -1,7 +1,7 @@
 package org.personalcontainers.lab;
 
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.bench.BenchCommand;
 import org.personalcontainers.lab.commands.LabAttachCommand;
 import org.personalcontainers.lab.commands.LabBootCommand;

@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import org.personalcontainers.acme.dns.WritableZone.RecordType;
 import org.personalcontainers.core.acme.AddressUpdate;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.DnsRecordState;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
 
 /** Updates address records. A TXT record beside each one names the cluster that created it. */
 public record AddressUpdater(

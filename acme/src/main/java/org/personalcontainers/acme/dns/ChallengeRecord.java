@@ -1,6 +1,6 @@
 package org.personalcontainers.acme.dns;
 
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 
 /**
  * The TXT record of a DNS-01 challenge.

@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.xbill.DNS.ExtendedResolver;
 import org.xbill.DNS.Name;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsProvider;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.xbill.DNS.Type;
 
 /**

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.spec.DnsCredential;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;

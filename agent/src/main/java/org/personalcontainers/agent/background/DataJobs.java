@@ -21,8 +21,8 @@ import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.process.CommandRunner.Exited;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
 
 /** The jobs that measure, copy and delete the data of stacks. */
 final class DataJobs {

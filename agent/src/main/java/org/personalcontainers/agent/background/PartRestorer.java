@@ -20,8 +20,8 @@ import org.personalcontainers.core.operation.BackupResult;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.SavedPart;
-import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.BlockVolumeName;
 
 /** Restores the parts of a backup, or single files of them. */
 record PartRestorer(

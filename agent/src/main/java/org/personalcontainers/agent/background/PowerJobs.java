@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.usage.KernelFile;
 import org.personalcontainers.core.operation.BackgroundJob;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 
 /** The jobs that reboot and shut down a node. */
 record PowerJobs(JobContext context) {

@@ -28,8 +28,8 @@ import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.SavedPart;
-import org.personalcontainers.core.spec.Schedule;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.Schedule;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A snapshot that a cluster has made. All snapshots of a backup have the same tag {@code run}.

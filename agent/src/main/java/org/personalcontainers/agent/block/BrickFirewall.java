@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.BrickFence;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * Enforces a fence with an nftables table of its own. It covers all brick ports, because a brick

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 
 /** The file system of a block volume, on its loop device. */
 record Ext4FileSystem(NodeFileSystem files, CommandRunner runner, String device) {

@@ -8,7 +8,7 @@ import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 
 /** Creates and enlarges the image of a block volume, through the volume's own Gluster client. */
 record ImageFile(CommandRunner runner, String path) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.DirtyShards;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
 
 /** The kernel's block device for one image. */
 record LoopDevice(NodeFileSystem files, CommandRunner runner, String path) {

@@ -27,14 +27,14 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.port.BlockDevices;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.CachedFact;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Mounts the images of block volumes through loop devices. A file in /run records each device from

@@ -39,8 +39,8 @@ import org.personalcontainers.agent.docker.swarm.SwarmNodeRemoval;
 import org.personalcontainers.agent.docker.swarm.SwarmRaftPanicDetector;
 import org.personalcontainers.agent.docker.swarm.SwarmSettingsUpdater;
 import org.personalcontainers.agent.docker.swarm.UnderlayInterface;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryRequest;
@@ -50,11 +50,6 @@ import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.ServiceStatus;
@@ -64,6 +59,11 @@ import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.Subnet;
 
 /** Implements the Docker port with the Engine API on a Unix socket. */
 public final class DockerEngine implements DockerDaemon {

@@ -6,7 +6,7 @@ import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * Forces a new cluster on a swarm manager, but only while Docker reports that there is no leader.

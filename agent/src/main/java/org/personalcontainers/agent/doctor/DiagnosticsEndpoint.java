@@ -20,10 +20,10 @@ import org.personalcontainers.core.doctor.HostChecks;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.CommandRunner.Exited;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
 

@@ -9,11 +9,11 @@ import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.usage.KernelFile;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.doctor.DiagnosticCheck;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Checks for the hardware of a Raspberry Pi. */

@@ -5,13 +5,13 @@ import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.spec.FloatingAddress;
-import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.ShareSpec;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.ShareStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.SecretName;
 
 /** Executes steps that configure the operating system. */
 record HostStepExecutor(HostSystem host, StepPayload payload) {

@@ -1,10 +1,10 @@
 package org.personalcontainers.agent.executor;
 
 import org.personalcontainers.core.port.JoinToken;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.NodeName;
 
 /** Provides the token that this node needs to join the swarm. */
 @FunctionalInterface

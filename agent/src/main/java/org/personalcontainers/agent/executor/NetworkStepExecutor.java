@@ -4,12 +4,12 @@ import static org.personalcontainers.agent.executor.StepResults.done;
 
 import java.util.SortedMap;
 import org.personalcontainers.core.port.DockerDaemon;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NetworkName;
 
 /**
  * Executes network steps. An existing network is never modified, because running containers are

@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
@@ -20,13 +20,13 @@ import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.HostSystem;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** Executes stack steps. A step identifies the compose file in its payload by content hash. */

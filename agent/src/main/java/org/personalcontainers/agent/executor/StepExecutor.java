@@ -8,7 +8,6 @@ import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.step.BlockStep;
@@ -22,6 +21,7 @@ import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Executes one step on this node. It reads the current state first and returns Done if the step is

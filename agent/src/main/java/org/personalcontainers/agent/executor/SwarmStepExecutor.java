@@ -4,7 +4,6 @@ import java.util.function.Function;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
@@ -13,6 +12,7 @@ import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NodeName;
 
 /** Executes steps that change the swarm's settings and nodes. */
 record SwarmStepExecutor(DockerDaemon docker) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.DatabaseEngine;
-import org.personalcontainers.core.compose.DatabaseScripts;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.database.DatabaseScripts;
 
 /** Replaces the content of a mount with a new database that has loaded the upload. */
 record DumpReceiver(FileScript.Place place, boolean isShared, ImportMessages.Dump dump)

@@ -26,7 +26,7 @@ import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.agent.MountedPath;

@@ -17,9 +17,9 @@ import org.personalcontainers.agent.system.KernelModules;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * Manages a dedicated nftables table that restricts the cluster's internal ports to its nodes.

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.personalcontainers.core.doctor.UfwRules;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * Evaluates the files of ufw for connections from containers to their node.

@@ -20,8 +20,8 @@ import org.personalcontainers.core.health.MachineHealth.Disk;
 import org.personalcontainers.core.health.MachineHealth.Inodes;
 import org.personalcontainers.core.health.MachineHealth.Space;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Measures each file system that holds the cluster's state, Docker's data or a brick. */
 final class DiskProbe {

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.personalcontainers.agent.usage.KernelFile;
 import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * Measures the disks, the memory and the hardware. It writes nothing, because a disk can be full.

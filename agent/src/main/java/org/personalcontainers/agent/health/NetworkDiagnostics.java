@@ -12,7 +12,7 @@ import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.diagnostic.DiagnosticResult.Outcome;
 import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** The network probes of {@code pcctl cluster doctor}. They need no manager. */
 public record NetworkDiagnostics(

@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.CachedFact;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** Probes the ports of the other nodes in the background, and answers their probes (ADR 47). */
 public final class NetworkMonitor implements Supplier<Fact<NetworkHealth>> {

@@ -19,7 +19,7 @@ import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.diagnostic.DiagnosticResult.Outcome;
 import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Runs {@link OverlayProbeMain} in the network namespace of a local container.

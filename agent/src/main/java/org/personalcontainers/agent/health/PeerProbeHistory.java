@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NetworkHealth.Reachability;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** The last two probes of another node. Times are those of {@link System#nanoTime}. */
 final class PeerProbeHistory {

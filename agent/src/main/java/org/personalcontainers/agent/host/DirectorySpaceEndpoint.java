@@ -8,8 +8,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Optional;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.DirectorySpace;
+import org.personalcontainers.core.value.HostPath;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
 

@@ -19,11 +19,11 @@ import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.doctor.UfwRules;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus.ClockSync;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Collects the facts for the host checks. */

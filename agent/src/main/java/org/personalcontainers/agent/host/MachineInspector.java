@@ -18,14 +18,14 @@ import org.personalcontainers.agent.network.HostAddresses;
 import org.personalcontainers.agent.network.MacvlanParentInterfaces;
 import org.personalcontainers.agent.system.KernelModules;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.ClockSync;
 import org.personalcontainers.core.status.MachineStatus.DiskUsage;
 import org.personalcontainers.core.status.MachineStatus.MemoryLimits;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
 
 /** Reads facts about the machine: memory, kernel, clock and disks. */
 final class MachineInspector {

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Gatherers;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.jobs.MonotonicClock;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
 import org.personalcontainers.core.status.Fact;
 
 /**

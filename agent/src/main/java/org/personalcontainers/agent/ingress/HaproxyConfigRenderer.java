@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.compose.HaproxyRoute;
-import org.personalcontainers.core.compose.HaproxyRouteParser;
-import org.personalcontainers.core.compose.IngressNetworks;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.ingress.HaproxyRoute;
+import org.personalcontainers.core.compose.ingress.HaproxyRouteParser;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * Renders the frontends and backends that HAProxy loads after stacks/haproxy/haproxy.cfg. The

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.personalcontainers.core.cert.UiRoute;
-import org.personalcontainers.core.compose.HaproxyRoute;
+import org.personalcontainers.core.compose.ingress.HaproxyRoute;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.transport.disk.DurableFile;
 

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
-import org.personalcontainers.core.compose.IngressNetworks;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * The routed tasks on the host's network, which have no address in swarm. The ingress sees each of

@@ -21,9 +21,9 @@ import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.InternalIngressStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * Forwards the internal entry point from the node's private addresses to the ingress container.

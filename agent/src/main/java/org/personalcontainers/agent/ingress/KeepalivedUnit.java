@@ -17,8 +17,8 @@ import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.spec.FloatingAddress;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.value.IpAddress;
 
 /** Runs keepalived for the floating address. It needs neither a manager nor the agent. */
 public final class KeepalivedUnit {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
 
 /**
  * The swarm state that the ingress can read, filtered by {@link ResponseFilter}: the exposed

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.personalcontainers.agent.jobs.MonotonicClock;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** Reads the swarm's nodes and managers from the local Docker daemon. */
 public record SwarmMemberReader(Path docker, MonotonicClock clock, Duration timeout) {

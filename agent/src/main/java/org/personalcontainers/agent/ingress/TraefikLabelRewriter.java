@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.compose.TraefikValue;
+import org.personalcontainers.core.compose.ingress.TraefikValue;
 import org.personalcontainers.core.login.LoginRoute;
 
 /**

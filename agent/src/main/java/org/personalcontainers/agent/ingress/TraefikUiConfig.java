@@ -2,8 +2,8 @@ package org.personalcontainers.agent.ingress;
 
 import java.util.Set;
 import org.personalcontainers.core.cert.UiRoute;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** Renders Traefik's dynamic configuration for the route to the web UI. */
 final class TraefikUiConfig {

@@ -2,8 +2,8 @@ package org.personalcontainers.agent.join;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** Opens connections to join servers. Methods block for a few seconds at most. */
 interface JoinConnector {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
-import org.personalcontainers.core.spec.Digests;
+import org.personalcontainers.core.value.Digests;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 import org.personalcontainers.transport.join.JoinChallenge;
 import org.personalcontainers.transport.join.JoinDecision;

@@ -10,7 +10,7 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.login.LoginCode;
 import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.core.login.LoginSessions;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.AgentErrorException;
 import org.personalcontainers.transport.http.RequestHandler;

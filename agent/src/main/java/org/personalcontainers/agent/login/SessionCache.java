@@ -12,7 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.personalcontainers.agent.jobs.MonotonicClock;
 import org.personalcontainers.core.login.LoginSessions;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * Finds the mount points that the system mounts at boot: entries in {@code /etc/fstab}, and enabled

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** Unmounts file systems and removes the mount units that the agent wrote for them. */

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.personalcontainers.agent.docker.ContainerStopper;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** Takes a replicated volume away from this node's containers without interrupting their writes. */

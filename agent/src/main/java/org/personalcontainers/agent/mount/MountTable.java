@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** The kernel's mount table. Reading it accesses no mount, so a dead mount cannot block it. */

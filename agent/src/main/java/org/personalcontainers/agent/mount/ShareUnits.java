@@ -16,12 +16,12 @@ import org.personalcontainers.agent.system.SystemdClient;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.SharePassword;
 import org.personalcontainers.core.spec.ShareSpec;
-import org.personalcontainers.core.spec.ShareUrl;
 import org.personalcontainers.core.status.ShareStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.ShareUrl;
 
 /**
  * Runs share.sh for each NAS share in a systemd service. The agent reads only the state files of

@@ -14,7 +14,7 @@ import org.personalcontainers.agent.docker.LocalContainers;
 import org.personalcontainers.agent.docker.LocalContainers.Operation;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * Restarts containers that hold a stale mount. A container keeps what was at the mount point when

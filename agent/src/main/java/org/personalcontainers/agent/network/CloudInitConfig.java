@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Stops cloud-init from reverting the host name and the hosts file. On Raspberry Pi OS and most

@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /** Lists the machine's current IP addresses. */
 public final class HostAddresses {

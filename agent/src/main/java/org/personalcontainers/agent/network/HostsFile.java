@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.system.ConcurrentFileChangeException;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Manages the agent's block in the hosts file, between two marker lines. Other lines are preserved

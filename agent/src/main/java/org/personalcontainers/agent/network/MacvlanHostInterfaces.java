@@ -11,10 +11,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.step.MacvlanRoute;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * Manages the node's own macvlan interfaces and their routes. The kernel passes no traffic between

@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.personalcontainers.agent.network.HostAddresses;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.spec.DevicePath;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.HostAccessStatus;
+import org.personalcontainers.core.value.DevicePath;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /** Lists the node's character devices and LANs. It starts no process. */
 public record HostAccessInspector(NodeFileSystem files, RuntimeWrapper runtime) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.personalcontainers.agent.docker.ContainerStopper;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.spec.DevicePath;
+import org.personalcontainers.core.value.DevicePath;
 
 /**
  * Restarts the containers whose device was plugged in again. Their open file is dead, and the

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Masks the status of services that are in a crash loop, possibly for months. Otherwise every exit

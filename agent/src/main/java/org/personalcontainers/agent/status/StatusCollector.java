@@ -11,10 +11,6 @@ import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
@@ -26,6 +22,10 @@ import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /**

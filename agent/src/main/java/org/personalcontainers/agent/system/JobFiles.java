@@ -17,8 +17,8 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * The files through which the agent and a background job communicate. Only the result survives a

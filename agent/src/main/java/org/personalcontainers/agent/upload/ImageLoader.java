@@ -35,7 +35,7 @@ import org.personalcontainers.core.api.workload.ImageList.Image;
 import org.personalcontainers.core.api.workload.ImageList.State;
 import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.json.DecodeException;

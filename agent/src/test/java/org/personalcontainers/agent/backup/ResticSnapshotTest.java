@@ -18,8 +18,8 @@ import org.personalcontainers.core.backup.BackupKey;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.spec.BackupSpec;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.TimeZoneName;
 
 class ResticSnapshotTest {
   private static final Instant NOW = Instant.parse("2026-06-30T03:00:00Z");

@@ -16,10 +16,10 @@ import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
 
 /** A hanging swarm join can complete at the moment when it is abandoned. */
 class AbandonJoinTest {

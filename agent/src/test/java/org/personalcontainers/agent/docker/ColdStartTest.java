@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
 
 /** Uses responses of a real daemon after power cuts and with a wrong clock. */
 class ColdStartTest {

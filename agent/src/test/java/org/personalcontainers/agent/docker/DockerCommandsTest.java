@@ -25,9 +25,9 @@ import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** Tests the requests of docker-java's typed commands, and how their failures are classified. */
 @Timeout(120)

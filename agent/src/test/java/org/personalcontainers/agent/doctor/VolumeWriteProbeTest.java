@@ -14,8 +14,8 @@ import org.personalcontainers.agent.doctor.DiagnosticsEndpoint.VolumeWriteProbe;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 
 class VolumeWriteProbeTest {
   private static final NodeName PI1 = new NodeName("pi1");

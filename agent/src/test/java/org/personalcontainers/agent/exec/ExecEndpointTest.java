@@ -41,7 +41,7 @@ import org.personalcontainers.core.api.workload.ExecInput;
 import org.personalcontainers.core.api.workload.ExecRequest;
 import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.agent.AgentRoute;
 import org.personalcontainers.transport.http.BoundedHttpClient;

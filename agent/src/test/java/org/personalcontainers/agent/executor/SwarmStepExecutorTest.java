@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
 
 class SwarmStepExecutorTest {
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 class NftablesFirewallTest {
   private static final String RULE =

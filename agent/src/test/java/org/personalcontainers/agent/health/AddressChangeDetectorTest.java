@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 class AddressChangeDetectorTest {
   private static final NodeName PI2 = new NodeName("pi2");

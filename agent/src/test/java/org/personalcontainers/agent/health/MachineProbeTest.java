@@ -28,8 +28,8 @@ import org.personalcontainers.core.health.MachineHealth.RaspberryPi;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 
 class MachineProbeTest {
   /** Recorded from an ext4 file system, with the mount points and devices changed. */

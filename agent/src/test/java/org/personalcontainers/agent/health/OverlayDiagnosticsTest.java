@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 class OverlayDiagnosticsTest {
   private static final String NETWORK =

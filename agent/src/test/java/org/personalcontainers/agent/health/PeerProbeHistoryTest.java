@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.ClusterPort;
 import org.personalcontainers.core.health.NetworkHealth.Peer;
 import org.personalcontainers.core.health.NetworkHealth.Reachability;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 class PeerProbeHistoryTest {
   private static final NodeName PI2 = new NodeName("pi2");

@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.doctor.HostFacts;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
+import org.personalcontainers.core.value.Subnet;
 
 /** Uses recorded output of ss and of the kernel. Docker is not running. */
 class HostFactCollectorTest {

@@ -16,9 +16,9 @@ import org.personalcontainers.agent.firewall.NftablesFirewall;
 import org.personalcontainers.agent.firewall.NftablesFirewall.FirewallTable;
 import org.personalcontainers.agent.mount.MountTable;
 import org.personalcontainers.agent.network.HostsFile;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** Fuzzes the parsers for the mount table, the hosts file and the output of nft. */
 class HostFileFuzzTest {

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.network.MacvlanParentInterfaces;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.ClockSync;
 import org.personalcontainers.core.status.MachineStatus.DiskUsage;
 import org.personalcontainers.core.status.MachineStatus.MemoryLimits;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.IpAddress;
 
 class MachineInspectorTest {
   private static final String MODULES = "lib/modules/6.12.1/";

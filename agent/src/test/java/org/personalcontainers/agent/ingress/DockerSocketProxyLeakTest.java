@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
 import org.personalcontainers.core.login.LoginRoute;
 import org.personalcontainers.transport.identity.ClusterTls;
 import org.personalcontainers.transport.identity.RevokedKeys;

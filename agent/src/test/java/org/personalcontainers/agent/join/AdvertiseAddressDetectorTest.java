@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.join.JoinCoordinator.AdvertiseAddressDetector;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 class AdvertiseAddressDetectorTest {
   private static final IpAddress PUBLIC = new IpAddress("203.0.113.5");

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 import org.personalcontainers.transport.join.BootstrapClaim;
 import org.personalcontainers.transport.join.BootstrapClaimResponse;

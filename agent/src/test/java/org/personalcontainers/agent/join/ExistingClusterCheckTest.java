@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.join.JoinClient.ExistingClusterCheck;
-import org.personalcontainers.core.spec.AgentAddress;
+import org.personalcontainers.core.value.AgentAddress;
 import org.personalcontainers.transport.join.JoinDecision;
 
 /** The system disk of pi1 was replaced, and pi2 is still in their cluster. */

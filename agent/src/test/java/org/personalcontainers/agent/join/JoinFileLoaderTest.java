@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.value.ClusterName;
 import org.personalcontainers.transport.disk.FileStorage;
 
 class JoinFileLoaderTest {

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.transport.join.BootstrapClaim;
 import org.personalcontainers.transport.join.JoinDecision;
 import org.personalcontainers.transport.join.JoiningNode;

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.join.JoinCoordinator.JoinEndpoints;
-import org.personalcontainers.core.spec.AgentAddress;
+import org.personalcontainers.core.value.AgentAddress;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.RequestHandler;
 import org.personalcontainers.transport.http.ServerRequest;

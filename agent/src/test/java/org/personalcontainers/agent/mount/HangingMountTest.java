@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** Tests the recovery of a mount that does not respond. */

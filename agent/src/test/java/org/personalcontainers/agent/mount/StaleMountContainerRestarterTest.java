@@ -20,8 +20,8 @@ import org.personalcontainers.agent.docker.LocalContainers.Listing;
 import org.personalcontainers.agent.docker.LocalContainers.RunningContainer;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 class StaleMountContainerRestarterTest {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** Directories are created only inside the volume, and existing files are not modified. */

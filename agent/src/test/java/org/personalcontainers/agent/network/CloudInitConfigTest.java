@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.host.LinuxHost;
 import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 class CloudInitConfigTest {
   private static final String TEMPLATE = "## template:jinja\n127.0.1.1 {{fqdn}} {{hostname}}\n";

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.system.NodeFileSystem;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** Checks that the agent's packaged heap size is enough for an ad-blocking hosts file. */
 class LongHostsFileTest {

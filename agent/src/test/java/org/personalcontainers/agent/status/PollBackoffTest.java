@@ -9,13 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.StackName;
 
 class PollBackoffTest {
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.node.AgentJob;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.value.NodeName;
 
 /** Each observation blocks until the test supplies its result. */
 class StatusPollerTest {

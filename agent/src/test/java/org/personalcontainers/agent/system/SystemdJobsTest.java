@@ -22,7 +22,7 @@ import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 
 class SystemdJobsTest {
   private static final JobId ID = new JobId(OperationId.of(7), "unmount");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.upload.ImageLoader.ImageDirectory;
 import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
 
 class ImageDirectoryTest {
   @TempDir Path volume;

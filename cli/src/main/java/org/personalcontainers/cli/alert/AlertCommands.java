@@ -23,8 +23,8 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.monitoring.AlertList;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /** The {@code pcctl alert} command group. */
 public final class AlertCommands {

@@ -35,8 +35,8 @@ import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A stub manager for the AOT training run. It reports one stack as running and every other stack as

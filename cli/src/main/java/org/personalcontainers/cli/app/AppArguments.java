@@ -15,10 +15,10 @@ import org.personalcontainers.core.api.workload.StackSource;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
-import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.BasicAuthLogin;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.ingress.AccessChange;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 /** Converts the options of {@code app deploy} and {@code app update} to an {@link AppChange}. */
 record AppArguments(Invocation cli) {

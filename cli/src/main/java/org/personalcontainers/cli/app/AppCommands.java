@@ -22,7 +22,7 @@ import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.app.AppSpec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The {@code pcctl app} command group. */
 public final class AppCommands {

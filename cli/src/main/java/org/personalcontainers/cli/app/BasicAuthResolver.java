@@ -11,8 +11,8 @@ import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.stack.BcryptPasswords;
-import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.BasicAuthLogin;
+import org.personalcontainers.core.compose.ingress.AccessChange;
 
 /**
  * Resolves the {@code --auth} options of an app into logins. Passwords come from a prompt, a file

@@ -28,8 +28,8 @@ import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /** The {@code pcctl backup} command group. */
 public final class BackupCommands {

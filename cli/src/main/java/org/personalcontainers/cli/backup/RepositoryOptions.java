@@ -18,7 +18,7 @@ import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.core.api.storage.BackupMessages;
 import org.personalcontainers.core.backup.RepositoryAccess;
-import org.personalcontainers.core.spec.RepositoryUrl;
+import org.personalcontainers.core.value.RepositoryUrl;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Reads a repository's credentials from files, variables and prompts, and never from arguments. */

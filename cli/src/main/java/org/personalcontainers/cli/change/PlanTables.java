@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.control.PlanResponse;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.value.NodeName;
 
 /** Formats a plan as tables. */
 public final class PlanTables {

@@ -11,7 +11,7 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Shows the progress of reconciliation: one live line per node on a terminal, otherwise one line

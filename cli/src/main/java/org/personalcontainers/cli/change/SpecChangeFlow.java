@@ -8,7 +8,7 @@ import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiCall;
 import org.personalcontainers.core.api.control.ApplySpecResult;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Runs a change of the cluster spec: previews it, shows the plan, asks for confirmation, applies it

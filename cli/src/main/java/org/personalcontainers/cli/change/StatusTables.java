@@ -25,7 +25,7 @@ import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Formats the cluster status as tables and as progress lines. */
 public final class StatusTables {

@@ -26,7 +26,7 @@ import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.value.ClusterName;
 import org.personalcontainers.transport.http.BoundedHttpClient;
 import org.personalcontainers.transport.http.ClientResponse;
 import org.personalcontainers.transport.http.RequestNotSentException;

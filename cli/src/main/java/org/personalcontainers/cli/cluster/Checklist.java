@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.personalcontainers.cli.output.TerminalSanitizer;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Formats diagnostic results. Results that differ only in their node become one entry. */
 record Checklist(List<DiagnosticResult> results) {

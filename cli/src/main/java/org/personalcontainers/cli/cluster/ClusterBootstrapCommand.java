@@ -27,12 +27,12 @@ import org.personalcontainers.core.api.cluster.ClusterInfo;
 import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.FloatingAddress;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.spec.yaml.IngressEditor;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /**

@@ -23,7 +23,7 @@ import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.ledger.ApprovalId;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** The {@code pcctl cluster} command group. */
 public final class ClusterCommands {

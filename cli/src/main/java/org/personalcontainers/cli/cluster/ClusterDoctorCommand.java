@@ -24,7 +24,7 @@ import org.personalcontainers.core.doctor.HostChecks;
 import org.personalcontainers.core.doctor.SupportFiles;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.HealthState;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 
 /** {@code pcctl cluster doctor}. */

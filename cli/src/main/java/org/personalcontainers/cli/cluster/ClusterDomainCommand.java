@@ -16,15 +16,15 @@ import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsProvider;
-import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.DynamicDnsSpec.Address;
-import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.TsigAlgorithm;
-import org.personalcontainers.core.spec.TsigKeyName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.TsigKeyName;
 
 /** The {@code pcctl cluster domain} command. In a terminal, it prompts for what is missing. */
 record ClusterDomainCommand(Invocation cli, DomainName domain, ClusterSpec spec) {

@@ -32,15 +32,15 @@ import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.core.json.JsonValue;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.MaintenanceSpec;
-import org.personalcontainers.core.spec.TimeZoneName;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ValueOrigins;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.TimeZoneName;
 import org.yaml.snakeyaml.Yaml;
 
 /** The {@code pcctl cluster} commands that show or change cluster.yml. */

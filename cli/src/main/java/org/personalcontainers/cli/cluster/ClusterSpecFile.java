@@ -13,10 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.IpAddress;
 
 /** A cluster.yml that was read from disk or from standard input. */
 final class ClusterSpecFile {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Formats the diagnosis of {@code pcctl cluster recover}. */
 record RecoveryText(RecoveryDiagnosis diagnosis) {

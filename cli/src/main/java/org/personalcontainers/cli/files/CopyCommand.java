@@ -13,7 +13,7 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.workload.FileTransfers;
 import org.personalcontainers.core.api.workload.StackFileApi;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** The {@code pcctl stack cp} command. */

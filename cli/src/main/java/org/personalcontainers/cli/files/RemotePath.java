@@ -15,7 +15,7 @@ import org.personalcontainers.core.api.ApiEndpoint;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.FileTransfers;
 import org.personalcontainers.core.api.workload.StackFileApi;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** A path in a mount of a stack, whose volume stays attached while it is in use. */
 public record RemotePath(Invocation cli, StackName stack, String path) {

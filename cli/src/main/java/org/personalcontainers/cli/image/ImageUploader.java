@@ -23,12 +23,12 @@ import org.personalcontainers.core.api.workload.ImageList;
 import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.json.JsonText;
 import org.personalcontainers.core.json.JsonValue;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Sends an image of the local Docker Engine to the cluster. */

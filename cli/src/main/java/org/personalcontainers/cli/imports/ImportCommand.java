@@ -12,8 +12,8 @@ import org.personalcontainers.cli.declaration.CliCommand;
 import org.personalcontainers.cli.ssh.SshConnection;
 import org.personalcontainers.cli.ssh.SshOptions;
 import org.personalcontainers.cli.stack.VariableOptions;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** The {@code pcctl stack import} command. */

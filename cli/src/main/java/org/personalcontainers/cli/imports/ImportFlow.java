@@ -37,7 +37,7 @@ import org.personalcontainers.core.api.workload.StackFileApi;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Runs one attempt of an import. Two facts keep the source and its copy from running at once, and

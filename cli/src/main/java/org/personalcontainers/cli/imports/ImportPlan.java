@@ -30,15 +30,15 @@ import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StorageChoices;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.json.DataUsage;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * What an import copies and deploys.

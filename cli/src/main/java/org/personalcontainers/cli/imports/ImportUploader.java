@@ -18,11 +18,11 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.FileTransfers;
 import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.api.workload.StackFileApi;
-import org.personalcontainers.core.compose.DatabaseEngine;
-import org.personalcontainers.core.compose.DatabaseScripts;
 import org.personalcontainers.core.compose.PendingImport;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.database.DatabaseScripts;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /**

@@ -2,7 +2,7 @@ package org.personalcontainers.cli.imports;
 
 import java.util.Optional;
 import org.personalcontainers.core.api.workload.FileTransfers;
-import org.personalcontainers.core.compose.DatabaseEngine;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
 import org.personalcontainers.core.json.DataUsage;
 
 /**

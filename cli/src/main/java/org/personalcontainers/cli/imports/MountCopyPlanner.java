@@ -12,18 +12,18 @@ import java.util.TreeSet;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.api.workload.DeployStackRequest.BindSource;
 import org.personalcontainers.core.api.workload.DeployStackRequest.SourceType;
-import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.DatabaseEngine;
-import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.MountOptions;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.SystemPaths;
+import org.personalcontainers.core.compose.database.BackupLabels;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Decides what happens to each mount that the containers of a project have. */
 final class MountCopyPlanner {

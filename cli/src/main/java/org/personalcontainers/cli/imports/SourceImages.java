@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import org.personalcontainers.cli.image.ImageUploader;
 import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ImportedImages;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The images that the containers of a project run.

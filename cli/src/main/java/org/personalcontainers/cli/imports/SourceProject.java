@@ -17,13 +17,13 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.stack.ComposeInput;
 import org.personalcontainers.cli.stack.ComposeVariables;
 import org.personalcontainers.cli.stack.ProjectLoader;
-import org.personalcontainers.core.compose.DatabaseEngine;
-import org.personalcontainers.core.compose.EnvParseResult;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.compose.yaml.ComposeProject;
-import org.personalcontainers.core.compose.yaml.EnvFileParser;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.interpolation.EnvFileParser;
+import org.personalcontainers.core.compose.project.ComposeProject;
+import org.personalcontainers.core.compose.variable.EnvParseResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A Compose project on its host.

@@ -7,9 +7,9 @@ import org.personalcontainers.cli.client.ApiClient;
 import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.api.cluster.NodeList;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
 
 /** The cluster that new nodes join. */
 sealed interface ExistingCluster {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinKey;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.Subnet;
 
 /** The files that install a node. The Terraform module uses the same script and template. */
 final class InstallFiles {

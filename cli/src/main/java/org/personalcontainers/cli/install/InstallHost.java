@@ -16,14 +16,14 @@ import org.personalcontainers.cli.ssh.RemoteShell;
 import org.personalcontainers.cli.ssh.SshConnection.Output;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinFile;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.yaml.JoinFileResult;
 import org.personalcontainers.core.spec.yaml.JoinYaml;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Subnet;
 
 /** Runs install-node.sh as root on one machine, from a private temporary directory. */
 final class InstallHost implements AutoCloseable {

@@ -22,10 +22,10 @@ import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.cli.ssh.SshConnection;
 import org.personalcontainers.cli.ssh.SshOptions;
 import org.personalcontainers.core.api.cluster.ClusterApi;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.Subnet;
 
 /** {@code pcctl node install}. */
 public final class NodeInstallCommand {

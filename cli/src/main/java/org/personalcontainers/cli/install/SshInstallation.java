@@ -31,10 +31,10 @@ import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.doctor.UfwRules;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinFile;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.Subnet;
 
 /** Installs several machines in parallel. A machine that fails does not stop the others. */
 final class SshInstallation implements AutoCloseable {

@@ -9,7 +9,7 @@ import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.api.cluster.NetworkList;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.Subnet;
 
 /** The {@code pcctl network} command group. */
 public final class NetworkCommands {

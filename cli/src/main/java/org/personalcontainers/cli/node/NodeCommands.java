@@ -32,9 +32,9 @@ import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.api.cluster.NodeReplacementResult;
 import org.personalcontainers.core.api.cluster.NodeSafety;
 import org.personalcontainers.core.api.control.ApplySpecResult;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The {@code pcctl node} command group. */

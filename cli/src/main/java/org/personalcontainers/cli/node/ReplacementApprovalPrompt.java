@@ -10,7 +10,7 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.ExitCode;
 import org.personalcontainers.cli.output.OutputFormat;
 import org.personalcontainers.core.api.control.ApprovalList;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Approves the steps that follow a node replacement. The user has confirmed those that rebuild the

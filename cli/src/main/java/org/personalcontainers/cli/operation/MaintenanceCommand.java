@@ -13,7 +13,7 @@ import org.personalcontainers.core.api.cluster.MaintenanceStatus;
 import org.personalcontainers.core.api.cluster.ShutdownRequest;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.operation.MaintenanceTask.MaintainNodes.Work;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** The commands that reboot, shut down, upgrade or rebalance. */
 public enum MaintenanceCommand {

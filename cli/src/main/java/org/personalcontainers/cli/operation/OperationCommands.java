@@ -15,7 +15,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** The {@code pcctl operation} command group. */
 public final class OperationCommands {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.personalcontainers.core.api.ByteSizes;
 import org.personalcontainers.core.api.storage.BackupList;
 import org.personalcontainers.core.api.storage.BackupStatus;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Formats backups and their results. */
 public final class BackupTables {

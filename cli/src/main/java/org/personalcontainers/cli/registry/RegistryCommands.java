@@ -18,7 +18,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.RegistryList;
 import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.image.RegistryHost;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** The {@code pcctl registry} command group. */
 public final class RegistryCommands {

@@ -17,8 +17,8 @@ import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.api.workload.SecretList;
 import org.personalcontainers.core.api.workload.SetSecretRequest;
 import org.personalcontainers.core.api.workload.SetSecretResult;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StackName;
 
 /** Sets the value of a secret and waits until the stacks that use it are running again. */
 record SecretChangeFlow(Invocation cli) {

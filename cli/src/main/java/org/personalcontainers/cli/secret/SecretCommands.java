@@ -16,8 +16,8 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.workload.SecretApi;
 import org.personalcontainers.core.api.workload.SecretList;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StackName;
 
 /** The {@code pcctl secret} command group. */
 public final class SecretCommands {

@@ -20,11 +20,11 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.storage.ShareList;
 import org.personalcontainers.core.api.storage.StorageApi;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.SharePassword;
-import org.personalcontainers.core.spec.ShareUrl;
 import org.personalcontainers.core.status.ShareStatus;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.ShareUrl;
 
 /** The {@code pcctl share} command group. */
 public final class ShareCommands {

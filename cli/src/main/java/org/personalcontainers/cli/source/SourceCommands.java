@@ -28,9 +28,9 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.workload.SourceApi;
 import org.personalcontainers.core.api.workload.SourceList;
 import org.personalcontainers.core.compose.SharedResource;
-import org.personalcontainers.core.spec.GitUrl;
-import org.personalcontainers.core.spec.SourceName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.GitUrl;
+import org.personalcontainers.core.value.SourceName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** The {@code pcctl source} command group. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.declaration.CliCommand;
-import org.personalcontainers.core.compose.AccessChange;
+import org.personalcontainers.core.compose.ingress.AccessChange;
 
 /** The options of stacks and apps that make an {@link AccessChange}. */
 public final class AccessOptions {

@@ -11,12 +11,12 @@ import org.personalcontainers.core.api.control.ApplySpecResult;
 import org.personalcontainers.core.api.control.ControlApi;
 import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.spec.EmailAddress;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.spec.yaml.IngressEditor;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Prompts for the ACME email address when the ingress stack is deployed, and saves it in

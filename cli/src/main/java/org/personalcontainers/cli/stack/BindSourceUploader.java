@@ -27,7 +27,7 @@ import org.personalcontainers.core.api.workload.UploadPiece.UploadEntry;
 import org.personalcontainers.core.api.workload.UploadResult;
 import org.personalcontainers.core.api.workload.UploadResult.UploadState;
 import org.personalcontainers.core.compose.BindSourcePath;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 
 /** Uploads one local file or directory to the cluster volume, in pieces. */
 final class BindSourceUploader {

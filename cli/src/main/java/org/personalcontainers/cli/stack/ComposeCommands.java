@@ -17,14 +17,14 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.api.workload.StackSource;
 import org.personalcontainers.core.api.workload.WorkloadApi;
-import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.FileProblem;
+import org.personalcontainers.core.value.StackName;
 
 /** The {@code pcctl stack} commands that read a compose file. */
 final class ComposeCommands {

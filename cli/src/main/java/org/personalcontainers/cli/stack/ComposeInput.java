@@ -22,10 +22,10 @@ import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.compose.yaml.ComposeProject;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.project.ComposeProject;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A compose file and the directory that contains it.

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import org.personalcontainers.cli.client.Invocation;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.command.CliOptions;
-import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.StorageChoices;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.ingress.AccessChange;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 
 /** Collects the values of compose variables from the command line and from env files. */
 public final class ComposeVariables {

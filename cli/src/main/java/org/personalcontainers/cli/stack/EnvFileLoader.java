@@ -6,9 +6,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.personalcontainers.cli.command.CliException;
-import org.personalcontainers.core.compose.EnvParseResult;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.compose.yaml.EnvFileParser;
+import org.personalcontainers.core.compose.interpolation.EnvFileParser;
+import org.personalcontainers.core.compose.variable.EnvParseResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
 
 /** Reads an env file, such as .env, from disk. */
 public final class EnvFileLoader {

@@ -10,9 +10,9 @@ import org.personalcontainers.cli.command.CliConsole;
 import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NetworkAttachments;
 

@@ -24,7 +24,7 @@ import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.operation.BackupAction;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The commands that change a deployed stack or app. */
 public record LifecycleCommands(StackKind kind) {

@@ -18,7 +18,7 @@ import org.personalcontainers.core.api.workload.DeployStackRequest.BindSource;
 import org.personalcontainers.core.api.workload.DeployStackRequest.SourceType;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.GzipCodec;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** Finds the sources of a compose file's bind mounts on this machine. */

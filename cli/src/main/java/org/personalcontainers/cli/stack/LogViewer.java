@@ -14,7 +14,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.core.api.workload.WorkloadApi;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Shows or follows the container logs of a stack. */
 public final class LogViewer {

@@ -10,12 +10,12 @@ import org.personalcontainers.cli.command.CliOptions;
 import org.personalcontainers.cli.command.PasswordPrompt;
 import org.personalcontainers.core.api.workload.StackSource;
 import org.personalcontainers.core.compose.StackSetting;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.StackName;
 
 /** Prompts the user for the settings of a compose file that have no value yet. */
 record SettingPrompts(CliConsole console) {

@@ -11,9 +11,9 @@ import org.personalcontainers.cli.image.ImageUploader;
 import org.personalcontainers.core.api.workload.PushedImage;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ServiceBuilds;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Builds the services that have a {@code build} key with the local Docker Engine. */
 record StackBuilder(StackName stack, ComposeInput compose) {

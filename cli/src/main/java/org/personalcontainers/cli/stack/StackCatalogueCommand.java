@@ -27,12 +27,12 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.workload.Catalogue;
 import org.personalcontainers.core.api.workload.WorkloadApi;
-import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.disk.IoErrorText;
 
 /** {@code pcctl stack catalogue}. */

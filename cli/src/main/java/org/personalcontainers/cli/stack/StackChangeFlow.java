@@ -25,14 +25,14 @@ import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.app.AppChange;
 import org.personalcontainers.core.cert.StackUrls;
 import org.personalcontainers.core.compose.SpecStackSettings;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Runs a change of one stack: previews it, shows it, asks for confirmation if it removes something,

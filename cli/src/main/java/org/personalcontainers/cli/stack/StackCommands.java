@@ -19,7 +19,7 @@ import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.api.workload.StackOwners;
 import org.personalcontainers.core.api.workload.StackPasswordList;
 import org.personalcontainers.core.api.workload.WorkloadApi;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The {@code pcctl stack} command group. */
 public final class StackCommands {

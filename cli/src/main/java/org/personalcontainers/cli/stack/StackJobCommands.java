@@ -19,7 +19,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.JobList;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** {@code pcctl stack jobs} and {@code pcctl stack run}. */
 final class StackJobCommands {

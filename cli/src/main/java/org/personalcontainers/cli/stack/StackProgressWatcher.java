@@ -28,7 +28,7 @@ import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Shows the progress of one stack until the leader reports the result of its health check. The

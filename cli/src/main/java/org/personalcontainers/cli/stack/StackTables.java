@@ -13,8 +13,8 @@ import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.FailoverObstacle;
+import org.personalcontainers.core.value.HostPath;
 
 /** Formats stacks and their services as tables and progress lines. */
 public final class StackTables {

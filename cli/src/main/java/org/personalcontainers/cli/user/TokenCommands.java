@@ -21,7 +21,7 @@ import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.access.AccessApi;
 import org.personalcontainers.core.api.access.TokenList;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The {@code pcctl token} command group. */
 public final class TokenCommands {

@@ -31,7 +31,7 @@ import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.transport.identity.CertificatePemCodec;
 import org.personalcontainers.transport.identity.ClusterTls;
 

@@ -25,7 +25,7 @@ import org.personalcontainers.core.api.access.AccessApi;
 import org.personalcontainers.core.api.access.CallerIdentity;
 import org.personalcontainers.core.api.access.Enrollment;
 import org.personalcontainers.core.api.access.UserList;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The {@code pcctl user} command group. */
 public final class UserCommands {

@@ -8,8 +8,8 @@ import org.personalcontainers.cli.output.StateLabels;
 import org.personalcontainers.cli.output.TextTable;
 import org.personalcontainers.core.api.storage.SplitBrainList;
 import org.personalcontainers.core.api.storage.SplitBrainResolution;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickFileReport;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Formats files in split-brain. */
 final class SplitBrainTables {

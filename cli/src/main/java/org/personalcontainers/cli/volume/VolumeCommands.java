@@ -27,9 +27,9 @@ import org.personalcontainers.core.api.storage.VolumeDeletion;
 import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.api.storage.VolumeStatusList;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** The {@code pcctl volume} command group. */
 public final class VolumeCommands {

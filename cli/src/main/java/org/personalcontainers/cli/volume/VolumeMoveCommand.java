@@ -15,7 +15,7 @@ import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.api.storage.VolumeMove;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** {@code pcctl volume move}. */
 final class VolumeMoveCommand {

@@ -23,9 +23,9 @@ import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.api.storage.VolumeMove;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectoryContents;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 

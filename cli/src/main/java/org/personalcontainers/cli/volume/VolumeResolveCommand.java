@@ -16,8 +16,8 @@ import org.personalcontainers.core.api.storage.SplitBrainList;
 import org.personalcontainers.core.api.storage.SplitBrainResolution;
 import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.api.storage.VolumeList;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.VolumeFilePath;
 
 /** {@code pcctl volume resolve}. */

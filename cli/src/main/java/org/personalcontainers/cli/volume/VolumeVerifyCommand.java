@@ -17,8 +17,8 @@ import org.personalcontainers.core.api.storage.CopyDifference;
 import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.compose.StorageKind;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** {@code pcctl volume verify}, and the repair of what it finds. */
 final class VolumeVerifyCommand {

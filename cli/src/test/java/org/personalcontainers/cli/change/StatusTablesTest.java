@@ -16,8 +16,8 @@ import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Tests the progress lines for a node that is reachable while its manager is not. */
 final class StatusTablesTest {

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
 import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.plan.SurvivingBricks.Outcome;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 class RecoveryConfirmationTest {
   private static final RecoveryDiagnosis UNKNOWN = diagnosis(Outcome.UNKNOWN);

@@ -15,12 +15,12 @@ import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.cli.stack.ComposeInput;
 import org.personalcontainers.cli.stack.ValidatedStack;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.StorageChoices;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The lab has one architecture, so this tests what an import refuses between two. */
 class ImportPlanTest {

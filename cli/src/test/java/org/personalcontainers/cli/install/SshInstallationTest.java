@@ -35,8 +35,8 @@ import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.ClusterStatus.NodeState;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Tests the decisions of the installation. NodeInstallOnNodesTest covers SSH and the script. */
 final class SshInstallationTest {

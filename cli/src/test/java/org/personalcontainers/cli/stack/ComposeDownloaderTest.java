@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.cli.command.CliException;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Tests downloading compose files from a real HTTPS server. */
 class ComposeDownloaderTest {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.PrivateKeyPem;
-import org.personalcontainers.core.spec.CaCertificate;
-import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.CaCertificate;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** A request to the ACME client process. */
 public sealed interface AcmeRequest {

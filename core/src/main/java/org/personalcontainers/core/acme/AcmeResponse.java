@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.cert.ChallengeToken;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The response of the ACME client process. */
 public sealed interface AcmeResponse {

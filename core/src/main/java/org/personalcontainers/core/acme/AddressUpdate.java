@@ -3,10 +3,10 @@ package org.personalcontainers.core.acme;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.DnsRecordState;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * A request to point the address records of one zone to an address.

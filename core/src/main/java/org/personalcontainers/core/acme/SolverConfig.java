@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsProvider;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** How to solve the challenges of an order. */
 public sealed interface SolverConfig {

@@ -8,14 +8,14 @@ import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.JoinKeyId;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.ShareName;
-import org.personalcontainers.core.spec.SourceName;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.SourceName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** The path and query parameters of the endpoints. */
 public final class ApiParameters {

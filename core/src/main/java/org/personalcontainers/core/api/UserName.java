@@ -1,6 +1,6 @@
 package org.personalcontainers.core.api;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** A user's name, as it appears in the history and in the user's certificate. */
 public record UserName(String value) implements StringValue<UserName> {

@@ -15,19 +15,19 @@ import org.personalcontainers.core.app.AppSpec.PublishedPort;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.app.AppSpec.Web.EntryPoint;
-import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.BasicAuthLogin;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.ingress.AccessChange;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.UpdatePolicy;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The settings of an app that a client names. Omitted ones keep their value, which for a new app is

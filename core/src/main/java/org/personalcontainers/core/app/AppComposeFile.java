@@ -17,18 +17,18 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.app.AppSpec.UrlPath;
 import org.personalcontainers.core.app.AppSpec.Web;
 import org.personalcontainers.core.compose.BasicAuthLogin;
-import org.personalcontainers.core.compose.IngressNetworks;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.variable.VariableName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.UpdatePolicy;
-import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Generates the compose file of an app. The output is a pure function of the app and reads like a

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.app;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.List;
 import java.util.Map;
@@ -13,18 +13,18 @@ import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.image.AutoUpdate;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StringValue;
 
 /**
  * An app: a stack that runs a single image.

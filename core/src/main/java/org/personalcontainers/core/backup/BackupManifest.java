@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.operation.SavedPart;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The file that describes a backup, encrypted with the recovery key. A backup without a manifest is

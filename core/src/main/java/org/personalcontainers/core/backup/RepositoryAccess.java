@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.BackupPart;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.RepositoryUrl;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.RepositoryUrl;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * What restic needs to use the repository.

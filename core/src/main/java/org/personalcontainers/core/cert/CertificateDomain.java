@@ -1,7 +1,7 @@
 package org.personalcontainers.core.cert;
 
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.StringValue;
 
 /** The name that a certificate is issued for: a domain or a wildcard. */
 public record CertificateDomain(String value) implements StringValue<CertificateDomain> {

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.cert;
 
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The token of an HTTP-01 challenge. It is also used as a file name. */
 public record ChallengeToken(String value) implements StringValue<ChallengeToken> {

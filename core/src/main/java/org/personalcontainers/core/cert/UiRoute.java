@@ -2,10 +2,10 @@ package org.personalcontainers.core.cert;
 
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The ingress route to the web UI and the API of the managers.

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.node.AgentJob;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Checks that the steps of a plan can run concurrently with each other and with the running jobs.

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * Checks that macvlan ranges are inside their pool and do not overlap, and that the swarm's address

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -18,6 +17,7 @@ import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Checks that a plan that changes the set of managers leaves an odd number, counting jobs that are

@@ -17,15 +17,15 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationScope;
 import org.personalcontainers.core.operation.VolumeTask;
 import org.personalcontainers.core.operation.WorkloadTask;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep.StartJob;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /**

@@ -2,13 +2,13 @@ package org.personalcontainers.core.check;
 
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.PoolStep.ProbePeer;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /**

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.PoolStep;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.core.volume.PeerId;
 

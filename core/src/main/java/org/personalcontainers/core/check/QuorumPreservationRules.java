@@ -1,7 +1,6 @@
 package org.personalcontainers.core.check;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
@@ -16,6 +15,7 @@ import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.core.volume.PeerId;
 

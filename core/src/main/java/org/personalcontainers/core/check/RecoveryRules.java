@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.operation.ClusterTask.RecoverCluster;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -15,6 +14,7 @@ import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /**

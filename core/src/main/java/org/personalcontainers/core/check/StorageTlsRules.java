@@ -6,11 +6,11 @@ import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.operation.OperationTask;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 
 /** Checks that only recorded keys are trusted, and that TLS is never switched by accident. */
 record StorageTlsRules(ValidationContext context, ViolationCollector violations) {

@@ -4,8 +4,6 @@ import static org.personalcontainers.core.check.PlanInvariant.ID_MISMATCH;
 
 import java.util.Optional;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -16,6 +14,8 @@ import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Checks that swarm steps match the observed state and IDs. */
 record SwarmRules(ValidationContext context, ViolationCollector violations) {

@@ -4,14 +4,11 @@ import static org.personalcontainers.core.check.PlanInvariant.NOT_IN_SPEC;
 
 import java.util.Optional;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.FloatingAddress;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.step.BlockStep;
@@ -27,6 +24,9 @@ import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** Checks that steps only touch resources that are in the spec. */

@@ -1,8 +1,8 @@
 package org.personalcontainers.core.compose;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * A basic auth user, as in a line of an htpasswd file.

@@ -1,12 +1,12 @@
 package org.personalcontainers.core.compose;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StringValue;
 
 /**
  * The normalized source of a bind mount on the user's machine, such as {@code ./html}, {@code

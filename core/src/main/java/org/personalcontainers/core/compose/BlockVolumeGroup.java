@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * Block volumes of a stack that must be on the same node, because a service uses several of them.

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.RequiredFile.Use;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * An interpolated and validated compose file.

@@ -1,10 +1,10 @@
 package org.personalcontainers.core.compose;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** Validates the names in a compose file, from which swarm derives its object names. */
 final class ComposeNameValidator {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import org.personalcontainers.core.spec.ShareName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** One service of a compose file. */
 public record ComposeService(

@@ -1,6 +1,7 @@
 package org.personalcontainers.core.compose;
 
 import java.util.Optional;
+import org.personalcontainers.core.compose.variable.VariableValue;
 
 /** A config or secret of a stack, with its optional explicit name and the source of its content. */
 public record ConfigOrSecret(ResourceName key, Optional<ResourceName> name, Source source) {

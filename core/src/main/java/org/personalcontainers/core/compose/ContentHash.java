@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.Digests;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.Digests;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** The SHA-256 hash of a file's content, as 64 hexadecimal digits. */
 public record ContentHash(String value) {

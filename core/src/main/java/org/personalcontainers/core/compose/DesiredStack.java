@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The desired state of a stack. */
 public sealed interface DesiredStack {

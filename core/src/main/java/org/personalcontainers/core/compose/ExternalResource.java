@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.List;
 import java.util.Locale;

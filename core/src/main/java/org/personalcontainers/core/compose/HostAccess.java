@@ -5,11 +5,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.DevicePath;
-import org.personalcontainers.core.spec.Digests;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
+import org.personalcontainers.core.value.DevicePath;
+import org.personalcontainers.core.value.Digests;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
 
 /**
  * What a service needs from its node, and swarm cannot give it: devices, an address in the LAN, and

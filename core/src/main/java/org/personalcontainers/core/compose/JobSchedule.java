@@ -2,10 +2,10 @@ package org.personalcontainers.core.compose;
 
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.spec.CronSchedule;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.Schedule;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.value.CronSchedule;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.Schedule;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /** The two service labels in which the rendered file has the {@code x-schedule} of a service. */
 public final class JobSchedule {

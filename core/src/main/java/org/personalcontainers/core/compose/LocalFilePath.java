@@ -1,14 +1,14 @@
 package org.personalcontainers.core.compose;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StringValue;
 
 /**
  * The path of a file that is uploaded with a compose file: relative to its directory, absolute, or

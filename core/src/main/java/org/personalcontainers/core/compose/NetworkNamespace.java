@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose;
 
-import org.personalcontainers.core.spec.LabelName;
+import org.personalcontainers.core.value.LabelName;
 
 /**
  * A service's part in a network namespace that {@code network_mode: service:NAME} shares. See ADR

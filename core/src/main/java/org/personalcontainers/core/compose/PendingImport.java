@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose;
 
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * An import from a Compose host that has not finished. Its stack has never run, and cannot start.

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The name of a network, volume, config or secret in a stack. */
 public record ResourceName(String value) implements StringValue<ResourceName> {

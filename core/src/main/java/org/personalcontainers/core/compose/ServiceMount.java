@@ -1,7 +1,7 @@
 package org.personalcontainers.core.compose;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.ShareName;
+import org.personalcontainers.core.value.ShareName;
 
 /** A mount of a service. */
 public sealed interface ServiceMount {

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The name of a service within its stack. */
 public record ServiceName(String value) implements StringValue<ServiceName> {

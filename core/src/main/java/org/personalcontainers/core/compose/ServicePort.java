@@ -1,7 +1,7 @@
 package org.personalcontainers.core.compose;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * A published port of a service.

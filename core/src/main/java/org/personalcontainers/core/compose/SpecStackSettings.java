@@ -6,14 +6,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.InternalIngress;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.SettingName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.SettingName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The settings that cluster.yml specifies for a stack. The setting {@code traefik_version} becomes
@@ -168,7 +171,7 @@ public record SpecStackSettings(
     return new VariableValues(values);
   }
 
-  static VariableName variable(SettingName name) {
+  public static VariableName variable(SettingName name) {
     String upperCase = name.value().toUpperCase(Locale.ROOT).replace('-', '_');
     return new VariableName(Character.isDigit(upperCase.charAt(0)) ? "_" + upperCase : upperCase);
   }

@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.value.StackName;
 
 /** The built-in stacks, packaged from the stacks/ directory. */
 public final class StackCatalogue {

@@ -13,8 +13,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The storage that the user has chosen for mounts with {@code --storage}.

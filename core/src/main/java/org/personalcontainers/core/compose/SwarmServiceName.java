@@ -1,8 +1,8 @@
 package org.personalcontainers.core.compose;
 
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StringValue;
 
 /** The name of a service in the swarm. For a service of a stack, it is STACK_SERVICE. */
 public record SwarmServiceName(String value) implements StringValue<SwarmServiceName> {

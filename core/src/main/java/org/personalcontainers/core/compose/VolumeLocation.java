@@ -1,7 +1,7 @@
 package org.personalcontainers.core.compose;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The place of a volume's data.

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.diagnostic;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * One line of the checklist of {@code pcctl cluster doctor} or {@code selftest}.

@@ -3,8 +3,8 @@ package org.personalcontainers.core.doctor;
 import java.util.Optional;
 import java.util.function.Function;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.NodeName;
 
 /** Creates the results of one check. The messages do not name the node, so they can be grouped. */
 public record DiagnosticCheck(String name, Optional<NodeName> node) {

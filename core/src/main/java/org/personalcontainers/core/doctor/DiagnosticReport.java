@@ -2,7 +2,7 @@ package org.personalcontainers.core.doctor;
 
 import java.util.List;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The checklist of {@code pcctl cluster doctor}.

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FirewallMode;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * What a cluster expects of one node. Unlike the spec, it contains no settings of stacks.

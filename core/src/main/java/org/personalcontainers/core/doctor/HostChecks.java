@@ -12,15 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.Subnet;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /**

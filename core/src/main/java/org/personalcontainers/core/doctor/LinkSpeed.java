@@ -1,6 +1,6 @@
 package org.personalcontainers.core.doctor;
 
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** The speed of a TCP connection from one node to another. */
 public record LinkSpeed(long bitsPerSecond, long roundTripMicros) {

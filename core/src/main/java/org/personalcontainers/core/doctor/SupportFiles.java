@@ -1,7 +1,7 @@
 package org.personalcontainers.core.doctor;
 
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * Files for a support bundle, without secrets.

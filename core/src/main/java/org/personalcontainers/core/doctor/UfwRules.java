@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.Collection;
 import java.util.List;
 import org.personalcontainers.core.login.LoginRoute;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** The rules that a node with ufw needs. */
 public final class UfwRules {

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.spec.AgentAddress;
+import org.personalcontainers.core.value.AgentAddress;
 
 /** A port that nodes must reach on each other. */
 public record ClusterPort(Protocol protocol, int number) implements Comparable<ClusterPort> {

@@ -3,8 +3,8 @@ package org.personalcontainers.core.health;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The object that an event or a finding is about.

@@ -2,7 +2,7 @@ package org.personalcontainers.core.health;
 
 import java.time.Instant;
 import java.util.List;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * A problem in the cluster, or a piece of advice. Its code and subject identify it.

@@ -2,7 +2,7 @@ package org.personalcontainers.core.health;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The health of the disks, memory and hardware of a node.

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.health;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The state of a running manager, which the agent on its node passes on.

@@ -1,9 +1,9 @@
 package org.personalcontainers.core.health;
 
 import java.util.List;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The health of the connections from a node to the other nodes.

@@ -2,8 +2,8 @@ package org.personalcontainers.core.health;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 
 /** The health of a node's bricks of started Gluster volumes. */
 public record StorageHealth(List<BrickHealth> bricks) {

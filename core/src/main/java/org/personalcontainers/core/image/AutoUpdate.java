@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * The automatic image updates of a service, which its labels configure.

@@ -3,7 +3,7 @@ package org.personalcontainers.core.image;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** An image as a compose file names it: {@code [REGISTRY/]PATH[:TAG][@DIGEST]}. */
 public record ImageReference(String value) {

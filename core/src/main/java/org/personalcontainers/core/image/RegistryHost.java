@@ -3,8 +3,8 @@ package org.personalcontainers.core.image;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StringValue;
 
 /** The host name and optional port of an image registry, such as {@code ghcr.io}. */
 public record RegistryHost(String value) implements StringValue<RegistryHost> {

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * What was known about the images of a revision when it was planned. See ADR 94.

@@ -2,8 +2,8 @@ package org.personalcontainers.core.image;
 
 import java.util.List;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The images of the services that a node could run.

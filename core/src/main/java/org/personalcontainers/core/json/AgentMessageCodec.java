@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
-import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.image.RegistryRequest.ApplyCredentials;
 import org.personalcontainers.core.image.StackImages;
 import org.personalcontainers.core.node.Observation;

@@ -22,9 +22,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.StoredDefault;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.StoredDefault;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * Derives JSON codecs from record declarations by reflection. Creating a codec fails if a component

@@ -2,7 +2,7 @@ package org.personalcontainers.core.json;
 
 import org.personalcontainers.core.operation.BackupJob;
 import org.personalcontainers.core.operation.SavedPart;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 
 /**
  * The size of the files in a volume or directory, as the result of a job.

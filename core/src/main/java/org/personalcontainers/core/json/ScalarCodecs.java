@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.Subnet;
 
 /** Codecs for strings, numbers, booleans and enums. */
 final class ScalarCodecs {

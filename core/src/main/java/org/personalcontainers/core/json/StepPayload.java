@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.personalcontainers.core.backup.RepositoryAccess;
 import org.personalcontainers.core.cert.CertificateBundle;
 import org.personalcontainers.core.cert.StorageCertificates;
-import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.StackImages;
 import org.personalcontainers.core.spec.SharePassword;

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.ledger;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The ID with which the operator approves exactly one destructive step. */
 public record ApprovalId(String value) implements StringValue<ApprovalId> {

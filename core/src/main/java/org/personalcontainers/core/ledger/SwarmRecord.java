@@ -1,7 +1,7 @@
 package org.personalcontainers.core.ledger;
 
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmId;
+import org.personalcontainers.core.value.NodeName;
 
 /** The creation state of the cluster's swarm. */
 public sealed interface SwarmRecord {

@@ -3,8 +3,8 @@ package org.personalcontainers.core.login;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Takes a login from the web UI to an app, once. Only the manager that issued it knows whether it

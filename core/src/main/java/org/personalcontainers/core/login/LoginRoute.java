@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The login of one service. Traefik sends it to the agent in the URL of each check, which a client

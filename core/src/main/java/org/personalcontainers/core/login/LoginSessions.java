@@ -6,8 +6,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.Digests;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.Digests;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * What an agent needs to check requests to apps.

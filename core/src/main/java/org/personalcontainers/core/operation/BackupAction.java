@@ -1,7 +1,7 @@
 package org.personalcontainers.core.operation;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** What an operation does with the backup repository. */
 public sealed interface BackupAction {

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.operation;
 
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StringValue;
 
 /** Identifies a backup: the start of the tag {@code run} of its snapshots. */
 public record BackupId(String value) implements StringValue<BackupId> {

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.spec.BackupSpec;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /**
  * A background job that runs restic. It gets the credentials as the payload of its step, and ends

@@ -2,8 +2,8 @@ package org.personalcontainers.core.operation;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
 
 /**
  * A volume, a directory or a dump, which a backup stores as one restic snapshot.

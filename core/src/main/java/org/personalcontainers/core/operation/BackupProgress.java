@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The jobs of a backup operation, which run in order. The results are recorded, because a node can

@@ -2,9 +2,9 @@ package org.personalcontainers.core.operation;
 
 import java.util.List;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** The operations that enlarge, move or verify block volumes. */
 public sealed interface BlockVolumeTask extends OperationTask {

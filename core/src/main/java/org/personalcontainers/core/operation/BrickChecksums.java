@@ -3,7 +3,7 @@ package org.personalcontainers.core.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The result of {@link BackgroundJob.ChecksumBrick}.

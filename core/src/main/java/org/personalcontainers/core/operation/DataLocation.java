@@ -1,8 +1,8 @@
 package org.personalcontainers.core.operation;
 
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 
 /** Where the files of a named volume, or of a directory that a stack mounts, are stored. */
 public sealed interface DataLocation {

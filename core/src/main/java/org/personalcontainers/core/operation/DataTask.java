@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** A task whose phase is in the ledger, because other planners depend on it. */

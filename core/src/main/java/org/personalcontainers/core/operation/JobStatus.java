@@ -1,6 +1,6 @@
 package org.personalcontainers.core.operation;
 
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StoredDefault;
 
 /** The state of a background job. A job that was interrupted by a reboot has none. */
 public sealed interface JobStatus {

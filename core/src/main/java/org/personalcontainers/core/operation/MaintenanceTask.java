@@ -3,8 +3,8 @@ package org.personalcontainers.core.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** The operations that take nodes out of service. */

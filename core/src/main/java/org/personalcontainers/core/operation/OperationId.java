@@ -1,6 +1,6 @@
 package org.personalcontainers.core.operation;
 
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** The number of an operation. Numbers start at 1 and are never reused. */
 public record OperationId(String value) implements Comparable<OperationId> {

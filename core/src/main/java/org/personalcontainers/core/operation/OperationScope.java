@@ -1,8 +1,8 @@
 package org.personalcontainers.core.operation;
 
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** What an operation works on. Operations whose scopes overlap never work at the same time. */
 public sealed interface OperationScope {

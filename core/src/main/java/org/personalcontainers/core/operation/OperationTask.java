@@ -2,8 +2,8 @@ package org.personalcontainers.core.operation;
 
 import java.util.Optional;
 import org.personalcontainers.core.operation.OperationScope.OfVolume;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** What an operation does: its type, targets and parameters. It is stored in the ledger. */
 public sealed interface OperationTask

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.operation;
 
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.Gfid;
 import org.personalcontainers.core.volume.VolumeFilePath;
 

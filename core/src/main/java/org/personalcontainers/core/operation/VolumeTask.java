@@ -2,10 +2,10 @@ package org.personalcontainers.core.operation;
 
 import java.util.List;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** The operations on a Gluster volume and its bricks. */

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** The operations that update, back up, restore or spread stacks. */
 public sealed interface WorkloadTask extends OperationTask {

@@ -3,9 +3,9 @@ package org.personalcontainers.core.plan;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /**

@@ -5,8 +5,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ApprovalId;
-import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.Digests;
 
 /**
  * Derives approval IDs. An approval is bound to one step, including the IDs in it, and to one spec

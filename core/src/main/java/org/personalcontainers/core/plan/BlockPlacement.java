@@ -22,15 +22,15 @@ import org.personalcontainers.core.operation.DataTask;
 import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StandbyStatus;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** Decides on which node each block volume belongs. */

@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.personalcontainers.core.ledger.BlockLedger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** Checks that the fenced nodes cannot reach a quorum of the block store's bricks. */

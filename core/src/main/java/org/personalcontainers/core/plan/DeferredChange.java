@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.NodeName;
 
 /** A difference from the desired state, and the reason why no step is planned for it now. */
 public record DeferredChange(PlanSubject subject, Optional<NodeName> node, Reason reason) {

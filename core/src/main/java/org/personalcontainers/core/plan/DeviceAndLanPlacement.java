@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** Decides which nodes can give a service its devices and its LAN address. */
 public record DeviceAndLanPlacement(PlanningInput input) {

@@ -20,9 +20,6 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.FailoverObstacle;
 import org.personalcontainers.core.status.FailoverObstacle.Cause;
@@ -33,6 +30,9 @@ import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /**

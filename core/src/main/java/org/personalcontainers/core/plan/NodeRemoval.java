@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** The effect that the removal of a node has on the spec. */
 public record NodeRemoval(ClusterSpec spec, Ledger ledger, NodeName node) {

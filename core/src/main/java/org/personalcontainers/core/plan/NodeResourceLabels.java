@@ -2,11 +2,11 @@ package org.personalcontainers.core.plan;
 
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.HostAccess;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
 
 /** The swarm labels that say which resources a node has now. Services have constraints on them. */
 public final class NodeResourceLabels {

@@ -13,11 +13,11 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 
 /** Plans the steps of one running operation. */
 public record OperationSteps(Operation operation, PlanningInput input, PlanBuilder builder) {

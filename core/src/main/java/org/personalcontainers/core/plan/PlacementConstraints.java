@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.value.NodeName;
 
 /** Evaluates swarm's placement constraints, such as {@code node.labels.disk == ssd}. */
 public record PlacementConstraints(List<String> constraints) {

@@ -11,7 +11,6 @@ import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.MountStep;
@@ -19,6 +18,7 @@ import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
 import org.personalcontainers.core.step.StepTarget;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /**

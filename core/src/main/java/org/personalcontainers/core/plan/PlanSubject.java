@@ -1,7 +1,7 @@
 package org.personalcontainers.core.plan;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The resource that a planned change is about.

@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec.Driver;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ValueOrigin;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * Rejects a spec change that would switch the storage driver by accident. If cluster.yml sets no

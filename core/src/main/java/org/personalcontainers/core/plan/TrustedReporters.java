@@ -7,12 +7,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Selects the nodes whose swarm reports are trusted. An attacker with root on a worker can make its

@@ -1,12 +1,12 @@
 package org.personalcontainers.core.port;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * A node's block volumes and its fence. Operations are idempotent. One whose generation is too old

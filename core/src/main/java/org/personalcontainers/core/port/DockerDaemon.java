@@ -5,14 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.image.RegistryCredential;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.SwarmId;
@@ -21,6 +16,11 @@ import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * A node's Docker daemon. Every call blocks for a bounded time. Daemon failures are reported in the

@@ -3,11 +3,11 @@ package org.personalcontainers.core.port;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.core.volume.PeerId;
 

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.personalcontainers.core.value.AlertUrl;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.SecretName;
 
 /**
  * Where and when the cluster sends notifications about health findings.

@@ -1,5 +1,10 @@
 package org.personalcontainers.core.spec;
 
+import org.personalcontainers.core.value.CronSchedule;
+import org.personalcontainers.core.value.RepositoryUrl;
+import org.personalcontainers.core.value.Schedule;
+import org.personalcontainers.core.value.TimeZoneName;
+
 /**
  * Where and when the cluster makes backups.
  *

@@ -9,6 +9,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.spec.IngressSpec.NodeSelection;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.SettingName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /** The desired state from cluster.yml, with all defaults applied. */
 public record ClusterSpec(

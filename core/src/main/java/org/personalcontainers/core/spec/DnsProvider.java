@@ -1,6 +1,9 @@
 package org.personalcontainers.core.spec;
 
 import java.util.Optional;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.TsigKeyName;
 
 /** The provider that hosts a DNS zone and accepts updates to it. */
 public sealed interface DnsProvider {

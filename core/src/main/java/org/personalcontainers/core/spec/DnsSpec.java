@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The DNS settings of the ingress.

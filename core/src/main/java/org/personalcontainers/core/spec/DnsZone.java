@@ -1,5 +1,7 @@
 package org.personalcontainers.core.spec;
 
+import org.personalcontainers.core.value.SecretName;
+
 /**
  * The provider and the credentials of a DNS zone.
  *

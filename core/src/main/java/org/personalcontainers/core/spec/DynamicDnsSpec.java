@@ -3,6 +3,9 @@ package org.personalcontainers.core.spec;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * Keeps the public domains in the DNS zones at an address of the cluster.

@@ -3,6 +3,14 @@ package org.personalcontainers.core.spec;
 import java.net.URI;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.personalcontainers.core.value.CaCertificate;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The ingress settings.

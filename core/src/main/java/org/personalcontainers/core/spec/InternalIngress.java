@@ -3,6 +3,9 @@ package org.personalcontainers.core.spec;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * The entry point for private services. The agent of each ingress node forwards the port to the

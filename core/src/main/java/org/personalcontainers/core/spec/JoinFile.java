@@ -1,6 +1,9 @@
 package org.personalcontainers.core.spec;
 
 import java.util.List;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * The content of join.yml: the cluster that a node joins, and the key that authorizes it.

@@ -7,6 +7,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.personalcontainers.core.value.Digests;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * The secret in join.yml: 130 random bits and a checksum, in an easily typed form such as {@code

@@ -1,6 +1,8 @@
 package org.personalcontainers.core.spec;
 
 import java.util.regex.Pattern;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StringValue;
 
 /** The ID of a join key in lists and messages: a prefix of its hash. */
 public record JoinKeyId(String value) implements StringValue<JoinKeyId> {

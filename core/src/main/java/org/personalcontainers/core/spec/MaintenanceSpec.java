@@ -6,6 +6,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.personalcontainers.core.value.CronSchedule;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.Schedule;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /**
  * When the cluster updates itself.

@@ -1,6 +1,8 @@
 package org.personalcontainers.core.spec;
 
 import java.util.SortedSet;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** Selects the nodes that should be swarm managers. */
 public sealed interface ManagerSelection {

@@ -2,6 +2,13 @@ package org.personalcontainers.core.spec;
 
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.SettingName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StoredDefault;
+import org.personalcontainers.core.value.Subnet;
 
 /** The desired state of a network. */
 public sealed interface NetworkSpec {

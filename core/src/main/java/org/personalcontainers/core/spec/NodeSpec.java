@@ -2,6 +2,10 @@ package org.personalcontainers.core.spec;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The desired state of a node. */
 public record NodeSpec(

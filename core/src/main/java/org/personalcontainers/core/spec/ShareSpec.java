@@ -1,6 +1,9 @@
 package org.personalcontainers.core.spec;
 
 import java.util.Optional;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.ShareUrl;
 
 /**
  * A NAS share that every node mounts.

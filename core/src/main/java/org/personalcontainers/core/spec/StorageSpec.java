@@ -3,6 +3,9 @@ package org.personalcontainers.core.spec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The storage driver and the volumes.

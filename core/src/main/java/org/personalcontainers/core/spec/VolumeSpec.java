@@ -2,6 +2,9 @@ package org.personalcontainers.core.spec;
 
 import java.util.List;
 import java.util.Optional;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The desired state of a volume.

@@ -2,7 +2,7 @@ package org.personalcontainers.core.status;
 
 import java.util.List;
 import org.personalcontainers.core.compose.SwarmServiceName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The anonymous volumes of a node's running tasks that are not empty. */
 public record AnonymousVolumes(List<Volume> volumes) {

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The block volumes of one node.

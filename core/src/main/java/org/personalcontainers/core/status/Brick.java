@@ -1,6 +1,6 @@
 package org.personalcontainers.core.status;
 
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 import org.personalcontainers.core.volume.PeerId;
 
 /** A brick of a volume, as reported by Gluster. */

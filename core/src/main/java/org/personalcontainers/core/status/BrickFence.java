@@ -2,9 +2,9 @@ package org.personalcontainers.core.status;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The rules with which a node keeps lost nodes away from its bricks.

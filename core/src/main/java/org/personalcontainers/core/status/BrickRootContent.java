@@ -1,7 +1,7 @@
 package org.personalcontainers.core.status;
 
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 import org.personalcontainers.core.volume.BrickId;
 
 /**

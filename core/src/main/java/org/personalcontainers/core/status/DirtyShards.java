@@ -2,9 +2,9 @@ package org.personalcontainers.core.status;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The shards of an image on which a write has started and has not been recorded as complete. Their

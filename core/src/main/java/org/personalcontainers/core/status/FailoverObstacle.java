@@ -1,8 +1,8 @@
 package org.personalcontainers.core.status;
 
 import java.util.SortedSet;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * A reason why a stack would not come back after the loss of a node.

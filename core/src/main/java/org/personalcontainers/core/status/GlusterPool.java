@@ -1,7 +1,7 @@
 package org.personalcontainers.core.status;
 
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 import org.personalcontainers.core.volume.PeerId;
 
 /** The Gluster pool as reported by one member: its own UUID and its peers. */

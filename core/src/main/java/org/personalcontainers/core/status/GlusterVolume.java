@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.core.volume.VolumeId;
 

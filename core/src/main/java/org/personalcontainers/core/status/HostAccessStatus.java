@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.personalcontainers.core.compose.HostAccess;
-import org.personalcontainers.core.spec.DevicePath;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StoredDefault;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.DevicePath;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StoredDefault;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * What a node can give to containers, and what it has granted.

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.FloatingAddress;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.ShareName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * The observed state of a node's operating system.

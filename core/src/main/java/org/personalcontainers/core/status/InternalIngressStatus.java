@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The internal entry point on one node.

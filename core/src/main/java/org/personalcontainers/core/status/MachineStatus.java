@@ -3,9 +3,9 @@ package org.personalcontainers.core.status;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The resources and capabilities of a machine. Values are rounded so that they rarely change.

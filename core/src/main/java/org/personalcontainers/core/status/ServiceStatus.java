@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * A service of a stack, as reported by the swarm managers.

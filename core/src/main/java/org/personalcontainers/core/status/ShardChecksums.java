@@ -3,8 +3,8 @@ package org.personalcontainers.core.status;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Optional;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * One brick's copy of a shard.

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The services of one deployed stack. There is at least one. */
 public record StackStatus(SortedMap<ServiceName, ServiceStatus> services) {

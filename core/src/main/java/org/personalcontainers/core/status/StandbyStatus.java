@@ -3,7 +3,7 @@ package org.personalcontainers.core.status;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.SwarmServiceName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * What a node has ready to take over services. The agent measures it once a minute.

@@ -3,7 +3,7 @@ package org.personalcontainers.core.status;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedSet;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * A node's TLS configuration for Gluster.

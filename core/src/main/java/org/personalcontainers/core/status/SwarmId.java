@@ -1,6 +1,6 @@
 package org.personalcontainers.core.status;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The ID of a swarm. */
 public record SwarmId(String value) implements StringValue<SwarmId> {

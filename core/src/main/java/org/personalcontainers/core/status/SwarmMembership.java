@@ -1,7 +1,7 @@
 package org.personalcontainers.core.status;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** A node's swarm membership, as reported by its own Docker daemon. */
 public sealed interface SwarmMembership {

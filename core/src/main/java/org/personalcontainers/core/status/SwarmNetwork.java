@@ -1,8 +1,8 @@
 package org.personalcontainers.core.status;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.Subnet;
 
 /** A swarm-scoped network. */
 public sealed interface SwarmNetwork {

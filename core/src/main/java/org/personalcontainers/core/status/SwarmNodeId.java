@@ -1,6 +1,6 @@
 package org.personalcontainers.core.status;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The ID of a node in a swarm. A node that rejoins gets a new ID. */
 public record SwarmNodeId(String value) implements StringValue<SwarmNodeId> {

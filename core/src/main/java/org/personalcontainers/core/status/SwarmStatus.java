@@ -6,9 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The swarm as reported by one swarm manager. Available only while that manager has a leader.

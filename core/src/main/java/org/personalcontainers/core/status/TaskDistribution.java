@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The nodes of the replicated services that have all their tasks. */
 public record TaskDistribution(List<Service> services) {

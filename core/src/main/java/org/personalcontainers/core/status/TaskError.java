@@ -2,7 +2,7 @@ package org.personalcontainers.core.status;
 
 import java.util.Optional;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Why a task exited or could not start.

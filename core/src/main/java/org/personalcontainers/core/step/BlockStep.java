@@ -2,11 +2,11 @@ package org.personalcontainers.core.step;
 
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 
 /** Steps that change a node's block volumes. */
 public sealed interface BlockStep extends NodeStep {

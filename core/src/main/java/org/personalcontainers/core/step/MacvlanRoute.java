@@ -1,8 +1,8 @@
 package org.personalcontainers.core.step;
 
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * A route from a node to containers on a macvlan network.

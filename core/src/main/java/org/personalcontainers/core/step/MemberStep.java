@@ -6,14 +6,14 @@ import static org.personalcontainers.core.step.SwarmPredictions.asWorker;
 import java.util.Set;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** A step that changes one node object in the swarm. */
 public sealed interface MemberStep extends SwarmStep {

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.step;
 
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** A step that a node's agent executes. */
 public sealed interface NodeStep extends Step permits HostStep, SwarmStep, StorageStep, BlockStep {

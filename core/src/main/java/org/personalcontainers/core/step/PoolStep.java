@@ -6,11 +6,11 @@ import static org.personalcontainers.core.step.StoragePredictions.withPool;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 import org.personalcontainers.core.volume.PeerId;
 
 /** A step that runs as a pool-wide Gluster transaction. Its node runs the command. */

@@ -2,7 +2,7 @@ package org.personalcontainers.core.step;
 
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * One action, described as data. A step contains all its parameters, so the executor makes no

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.step;
 
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Where a step is executed. */
 public sealed interface StepTarget {

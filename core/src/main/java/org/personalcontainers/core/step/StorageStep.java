@@ -1,9 +1,9 @@
 package org.personalcontainers.core.step;
 
 import java.util.Set;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** Steps that change storage. */

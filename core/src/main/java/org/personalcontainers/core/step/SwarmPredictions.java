@@ -3,8 +3,6 @@ package org.personalcontainers.core.step;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -12,6 +10,8 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** The changes to a status from which swarm steps build their predictions. */
 final class SwarmPredictions {

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.volume;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /**
  * The ID that the manager assigned to a brick. It is stored in the marker file next to the brick

@@ -3,8 +3,8 @@ package org.personalcontainers.core.volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The location of an existing or planned brick. Brick numbers are never reused, so leftovers from a

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.volume;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The ID that Gluster gives to a file. All copies of the file have the same one. */
 public record Gfid(String value) implements StringValue<Gfid> {

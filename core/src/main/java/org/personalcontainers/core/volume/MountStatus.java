@@ -1,8 +1,8 @@
 package org.personalcontainers.core.volume;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The state of a mount point. If a mount point has no entry, nothing is mounted there.

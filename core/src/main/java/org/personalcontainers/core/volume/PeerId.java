@@ -1,6 +1,6 @@
 package org.personalcontainers.core.volume;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The UUID that a glusterd generated for itself. It is lost with the node's system disk. */
 public record PeerId(String value) implements StringValue<PeerId> {

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StringValue;
 
 /**
  * A path that starts at the root of a volume. Containers can use any bytes in a file name, so a

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.volume;
 
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The ID of a Gluster volume. */
 public record VolumeId(String value) implements StringValue<VolumeId> {

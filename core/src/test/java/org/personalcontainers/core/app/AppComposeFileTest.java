@@ -18,14 +18,14 @@ import org.personalcontainers.core.app.AppSpec.Web.Hsts;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 class AppComposeFileTest {
   private static final StackName NAME = new StackName("podinfo");

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.InvalidValueException;
 
 class CertificateDomainTest {
   private static final CertificateDomain WILDCARD =

@@ -4,7 +4,7 @@ import static org.personalcontainers.core.check.ClusterFixture.PI1;
 import static org.personalcontainers.core.check.ClusterFixture.PI2;
 import static org.personalcontainers.core.check.ClusterFixture.PI3;
 import static org.personalcontainers.core.check.ClusterFixture.PI4;
-import static org.personalcontainers.core.spec.BlockVolumeName.STORE;
+import static org.personalcontainers.core.value.BlockVolumeName.STORE;
 
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.core.volume.VolumeId;
 
 /** Samples for a block volume that pi1 holds with generation 1, and that moves to pi2. */

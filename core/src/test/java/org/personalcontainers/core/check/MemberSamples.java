@@ -14,8 +14,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -26,6 +24,8 @@ import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Samples for changes to swarm membership. */
 final class MemberSamples {

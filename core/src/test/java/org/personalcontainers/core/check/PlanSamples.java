@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Samples for concurrent steps, running jobs, and resources that are not in the spec. */
 final class PlanSamples {

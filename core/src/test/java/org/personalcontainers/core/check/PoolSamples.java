@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
@@ -25,6 +23,8 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.core.volume.VolumeId;
 

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.StackName;
 
 /** Samples for deploying and removing stacks and for installing certificates. */
 final class StackSamples {

@@ -9,12 +9,12 @@ import static org.personalcontainers.core.check.ClusterFixture.fresh;
 
 import java.util.List;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.NodeName;
 
 /** Samples for recording and abandoning the swarm. */
 final class SwarmRecordSamples {

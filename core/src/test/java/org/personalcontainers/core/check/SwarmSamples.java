@@ -12,8 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmMembership;
@@ -22,6 +20,8 @@ import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Subnet;
 
 /** Samples for swarm creation, joins, settings and networks. */
 final class SwarmSamples {

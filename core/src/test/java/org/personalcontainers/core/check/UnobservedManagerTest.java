@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.NodeOutageSafetyCheck;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.value.NodeName;
 
 /** The running manager pi2 was deleted from cluster.yml, so it is no longer observed. */
 class UnobservedManagerTest {

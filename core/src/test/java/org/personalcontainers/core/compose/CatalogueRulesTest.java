@@ -19,9 +19,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.personalcontainers.core.compose.ingress.HaproxyRouteParser;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.StackName;
 
 /** Checks every catalogue stack against the rules in stacks/README.md. */
 class CatalogueRulesTest {

@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.compose.interpolation.EnvFileParser;
+import org.personalcontainers.core.compose.variable.EnvParseResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.compose.yaml.EnvFileParser;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 class StackCatalogueTest {
   private static final Path STACKS = Path.of("../stacks");

@@ -18,13 +18,13 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.core.cert.PrivateKeyPem;
 import org.personalcontainers.core.cert.TlsCertificate;
-import org.personalcontainers.core.compose.ContentHashedName;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.value.NodeName;
 
 class StepEnvelopeTest {
   private static final Fence FENCE = new Fence(1, 2, 3);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickId;
 import org.personalcontainers.core.volume.BrickLocation;
 

@@ -15,7 +15,6 @@ import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.status.NodeStatus;
@@ -23,6 +22,7 @@ import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.NodeName;
 
 /** Tests how a destructive step and its approval are planned. */
 class PlanBuilderTest {

@@ -13,10 +13,10 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.SwarmRecord;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.VolumeId;
 
 /** Tests deleting a failed node from a cluster.yml that sets no storage driver. */

@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.InvalidValueException;
 
 class JoinKeyTest {
   private static final String ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz";

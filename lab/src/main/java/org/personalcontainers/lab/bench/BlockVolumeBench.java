@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.lab.cluster.BlockStoreProbe;
 import org.personalcontainers.lab.cluster.DatabaseStack;
 import org.personalcontainers.lab.cluster.LabStack;

@@ -26,7 +26,7 @@ import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.JoinKey;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.transport.disk.FileTrees;

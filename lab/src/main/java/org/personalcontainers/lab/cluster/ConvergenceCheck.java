@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.NetworkName;
 import org.personalcontainers.lab.real.CommandResult;
 import org.personalcontainers.lab.real.RealNode;
 

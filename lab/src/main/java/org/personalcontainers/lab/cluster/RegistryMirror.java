@@ -3,7 +3,7 @@ package org.personalcontainers.lab.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.LabHome;

@@ -2,7 +2,7 @@ package org.personalcontainers.lab.commands;
 
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.SystemState;
 import picocli.CommandLine.Command;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.LabHome;

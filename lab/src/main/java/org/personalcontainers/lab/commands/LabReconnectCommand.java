@@ -2,7 +2,7 @@ package org.personalcontainers.lab.commands;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.real.RealLab;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package org.personalcontainers.lab.commands;
 
 import java.util.concurrent.Callable;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

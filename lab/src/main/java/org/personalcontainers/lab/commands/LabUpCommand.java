@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.cluster.DemoApp;
 import org.personalcontainers.lab.cluster.LabBootstrapper;
 import org.personalcontainers.lab.real.CpuArchitecture;

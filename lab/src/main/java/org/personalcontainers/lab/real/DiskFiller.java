@@ -2,7 +2,7 @@ package org.personalcontainers.lab.real;
 
 import java.time.Duration;
 import java.util.List;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Fills one of a node's disks completely. */
 final class DiskFiller {

@@ -1,7 +1,7 @@
 package org.personalcontainers.lab.real;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * A lab machine and its host number in the lab's subnet. Without VM settings, it is a container.

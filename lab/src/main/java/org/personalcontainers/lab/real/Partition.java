@@ -1,6 +1,6 @@
 package org.personalcontainers.lab.real;
 
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** A partition of the lab's network. */
 sealed interface Partition extends Comparable<Partition> {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.LabException;

@@ -12,13 +12,13 @@ import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 

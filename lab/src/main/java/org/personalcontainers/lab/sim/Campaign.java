@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
 import org.personalcontainers.lab.sim.Simulation.Result;
+import org.personalcontainers.lab.sim.oracle.Tolerance;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** Runs many seeds in parallel. Each run uses one thread and shares no state with other runs. */

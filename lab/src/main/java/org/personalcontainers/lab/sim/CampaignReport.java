@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.personalcontainers.lab.sim.oracle.Tolerance;
 
 /** Formats the results of a campaign. */
 final class CampaignReport {

@@ -3,13 +3,13 @@ package org.personalcontainers.lab.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NodeName;
 
 /** Counts the crash points of a run and kills a process or node at the selected point. */
 final class CrashInjector {

@@ -2,8 +2,6 @@ package org.personalcontainers.lab.sim;
 
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
@@ -12,6 +10,8 @@ import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * Checks whether a machine's disks can be destroyed without losing a quorum or the last replica of

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.sim.Scenario.ScheduledEvent;
 import org.personalcontainers.lab.sim.Scenario.Trigger;
 import org.personalcontainers.lab.sim.ScenarioEvent.DisksWiped;

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.sim.ScenarioEvent.Crash;
 import org.personalcontainers.lab.sim.ScenarioEvent.Edge;
 

@@ -2,6 +2,7 @@ package org.personalcontainers.lab.sim;
 
 import java.util.Comparator;
 import java.util.Optional;
+import org.personalcontainers.lab.sim.oracle.StoreContent;
 
 /**
  * The Raft state on one manager's disk. Every change is persisted before it is acknowledged.

@@ -10,10 +10,12 @@ import org.personalcontainers.core.check.PlanValidator;
 import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.lab.sim.oracle.CreationInvariants;
+import org.personalcontainers.lab.sim.oracle.InvariantViolationException;
 
 /** Records a readable trace of a run and stops the run when an invariant is violated. */
 final class RunHistory {

@@ -7,16 +7,19 @@ import java.util.TreeSet;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
-import org.personalcontainers.core.spec.VolumeName;
-import org.personalcontainers.lab.sim.Deviation.Subject;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
+import org.personalcontainers.lab.sim.oracle.DeadNodes;
+import org.personalcontainers.lab.sim.oracle.Deviation;
+import org.personalcontainers.lab.sim.oracle.Deviation.Subject;
+import org.personalcontainers.lab.sim.oracle.Tolerance;
 
 /**
  * Decides whether the deviations and waits at the end of a run are acceptable. Only a dead node
  * justifies them.
  */
-record RunVerdict(List<DeferredChange> waiting, DeadNodes dead) {
-  Outcome evaluate(List<Deviation> deviations) {
+public record RunVerdict(List<DeferredChange> waiting, DeadNodes dead) {
+  public Outcome evaluate(List<Deviation> deviations) {
     Optional<String> unexpectedAction = unexpectedAction();
     if (unexpectedAction.isPresent()) {
       return new Outcome.Failed("UNEXPECTED_MANUAL_ACTION", unexpectedAction.get());
@@ -53,7 +56,7 @@ record RunVerdict(List<DeferredChange> waiting, DeadNodes dead) {
   }
 
   /** Returns the waits that block convergence and are not explained by a dead node. */
-  List<DeferredChange> endlessWaits() {
+  public List<DeferredChange> endlessWaits() {
     return waiting.stream()
         .filter(item -> !new Plan(List.of(), List.of(item)).isConverged())
         .filter(item -> !dead.blocks(item, waiting))
@@ -61,7 +64,7 @@ record RunVerdict(List<DeferredChange> waiting, DeadNodes dead) {
   }
 
   /** Returns the tolerances that this run needed. */
-  SortedSet<Tolerance> tolerances(List<Deviation> deviations) {
+  public SortedSet<Tolerance> tolerances(List<Deviation> deviations) {
     TreeSet<Tolerance> tolerances = new TreeSet<>();
     boolean affected =
         deviations.stream().anyMatch(this::isTolerated)

@@ -1,7 +1,7 @@
 package org.personalcontainers.lab.sim;
 
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** One machine with its simulated agent and manager. The manager is active only on Raft members. */
 final class SimNode {

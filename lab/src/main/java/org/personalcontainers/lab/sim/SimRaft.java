@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.sim.RaftReplica.Position;
 import org.personalcontainers.lab.sim.RaftReplica.Saved;
+import org.personalcontainers.lab.sim.oracle.StoreContent;
 
 /**
  * Models Raft without its messages. Data that a majority has persisted is never lost, and a

@@ -9,16 +9,24 @@ import java.util.TreeSet;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.Plan;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.lab.sim.oracle.BlockOracle;
+import org.personalcontainers.lab.sim.oracle.ConvergenceOracle;
+import org.personalcontainers.lab.sim.oracle.DeadNodes;
+import org.personalcontainers.lab.sim.oracle.DeletionOracle;
+import org.personalcontainers.lab.sim.oracle.Deviation;
+import org.personalcontainers.lab.sim.oracle.InvariantViolationException;
+import org.personalcontainers.lab.sim.oracle.StoreContent;
+import org.personalcontainers.lab.sim.oracle.Tolerance;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /**
  * One run: it bootstraps a cluster, injects faults, stops them and checks that the cluster
  * converges.
  */
-final class Simulation {
+public final class Simulation {
   /**
    * The cluster must converge within this time after the last fault. The slowest daemon takes two
    * minutes.
@@ -78,7 +86,7 @@ final class Simulation {
   }
 
   /** The outcome of a run. */
-  sealed interface Outcome {
+  public sealed interface Outcome {
     /** The cluster matches the spec. */
     record Converged() implements Outcome {}
 

@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.lab.sim.oracle.InvariantViolationException;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
 
 /** The components that one run shares. */

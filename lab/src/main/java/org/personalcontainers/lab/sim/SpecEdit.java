@@ -6,16 +6,16 @@ import java.util.TreeMap;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FirewallMode;
-import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.VolumeName;
 
 /** An operator's change to the spec. A change that no longer applies has no effect. */
 sealed interface SpecEdit {

@@ -7,23 +7,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FailoverSpec;
 import org.personalcontainers.core.spec.FirewallMode;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.Subnet;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Subnet;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Generates random cluster specs. */
 final class SpecGenerator {

@@ -35,6 +35,7 @@ record ArchitectureRules(String root, String raftPackages, String jgroupsPackage
   /** The layers of core. Each can depend only on those before it. */
   private static final List<String> CORE_LAYERS =
       List.of(
+          "value",
           "spec",
           "image",
           "compose",

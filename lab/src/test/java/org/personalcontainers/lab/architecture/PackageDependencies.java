@@ -174,6 +174,7 @@ record PackageDependencies(String root) {
                   "manager.control.request",
                   "manager.control.state",
                   "manager.monitoring.health",
+                  "manager.monitoring.health.check",
                   "manager.storage.backup",
                   "manager.store",
                   "manager.store.history",
@@ -286,6 +287,7 @@ record PackageDependencies(String root) {
                   "manager.control.request",
                   "manager.control.state",
                   "manager.monitoring.health",
+                  "manager.monitoring.health.check",
                   "manager.store",
                   "manager.store.events",
                   "manager.store.secret")),
@@ -307,21 +309,54 @@ record PackageDependencies(String root) {
           Map.entry(
               "manager.monitoring.health",
               Set.of(
-                  "manager.cluster.join",
                   "manager.control.agents",
                   "manager.control.operation",
                   "manager.control.preview",
                   "manager.control.reconciler",
                   "manager.control.request",
                   "manager.control.state",
+                  "manager.monitoring.health.check",
+                  "manager.monitoring.health.node",
+                  "manager.monitoring.health.storage",
+                  "manager.monitoring.health.workload",
+                  "manager.monitoring.status",
+                  "manager.store",
+                  "manager.store.events")),
+          Map.entry(
+              "manager.monitoring.health.check",
+              Set.of(
+                  "manager.control.agents",
+                  "manager.monitoring.status",
+                  "manager.store",
+                  "manager.store.secret",
+                  "manager.workload.gate",
+                  "manager.workload.stack")),
+          Map.entry(
+              "manager.monitoring.health.node",
+              Set.of(
+                  "manager.cluster.join",
+                  "manager.control.request",
+                  "manager.monitoring.health.check",
+                  "manager.monitoring.status",
+                  "manager.store",
+                  "manager.workload.stack")),
+          Map.entry(
+              "manager.monitoring.health.storage",
+              Set.of(
+                  "manager.control.request",
+                  "manager.monitoring.health.check",
                   "manager.monitoring.status",
                   "manager.storage.backup",
                   "manager.store",
-                  "manager.store.events",
-                  "manager.store.secret",
+                  "manager.workload.stack")),
+          Map.entry(
+              "manager.monitoring.health.workload",
+              Set.of(
+                  "manager.control.request",
+                  "manager.monitoring.health.check",
+                  "manager.store",
                   "manager.workload.certificates",
                   "manager.workload.check",
-                  "manager.workload.gate",
                   "manager.workload.image",
                   "manager.workload.schedule",
                   "manager.workload.stack")),
@@ -602,14 +637,44 @@ record PackageDependencies(String root) {
                   "manager.store.secret")),
           Map.entry("lab.bench", Set.of("lab.cluster", "lab.real", "lab.sim.world")),
           Map.entry("lab.cluster", Set.of("lab.image", "lab.real")),
-          Map.entry("lab.drill", Set.of("lab.cluster", "lab.image", "lab.real", "lab.security")),
+          Map.entry(
+              "lab.drill",
+              Set.of(
+                  "lab.cluster",
+                  "lab.drill.bootstrap",
+                  "lab.drill.harness",
+                  "lab.drill.health",
+                  "lab.drill.load",
+                  "lab.drill.node",
+                  "lab.drill.storage",
+                  "lab.real")),
           Map.entry("lab.security", Set.of("lab.cluster", "lab.real")),
           Map.entry("lab.image", Set.of("lab.real")),
           Map.entry("lab.real", Set.of()),
           Map.entry("lab.shard", Set.of("lab.real")),
-          Map.entry("lab.sim", Set.of("lab.sim.world")),
+          Map.entry("lab.sim", Set.of("lab.sim.oracle", "lab.sim.world")),
           Map.entry("lab.sim.world", Set.of()),
-          Map.entry("lab.commands", Set.of("lab.cluster", "lab.image", "lab.real")));
+          Map.entry("lab.commands", Set.of("lab.cluster", "lab.image", "lab.real")),
+          Map.entry("lab.drill.bootstrap", Set.of("lab.cluster", "lab.drill.harness", "lab.real")),
+          Map.entry("lab.drill.harness", Set.of("lab.cluster", "lab.real")),
+          Map.entry(
+              "lab.drill.health",
+              Set.of("lab.cluster", "lab.drill.harness", "lab.drill.storage", "lab.real")),
+          Map.entry(
+              "lab.drill.load",
+              Set.of(
+                  "lab.cluster",
+                  "lab.drill.harness",
+                  "lab.drill.node",
+                  "lab.drill.storage",
+                  "lab.real")),
+          Map.entry(
+              "lab.drill.node",
+              Set.of("lab.cluster", "lab.drill.harness", "lab.real", "lab.security")),
+          Map.entry(
+              "lab.drill.storage",
+              Set.of("lab.cluster", "lab.drill.harness", "lab.image", "lab.real")),
+          Map.entry("lab.sim.oracle", Set.of("lab.sim.world")));
 
   ArchRule rule() {
     return classes()

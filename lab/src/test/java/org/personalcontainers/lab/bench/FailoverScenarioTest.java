@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.lab.bench.FailoverScenario.Settings;
 import org.personalcontainers.lab.bench.FailoverScenario.Victim;
 

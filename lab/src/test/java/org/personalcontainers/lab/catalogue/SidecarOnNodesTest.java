@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.lab.cluster.BlockStoreProbe;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;
 import org.personalcontainers.lab.cluster.LabStack;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.CommandResult;

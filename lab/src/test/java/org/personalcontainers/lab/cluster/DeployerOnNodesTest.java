@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;

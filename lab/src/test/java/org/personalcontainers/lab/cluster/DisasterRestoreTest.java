@@ -13,7 +13,7 @@ import org.personalcontainers.core.api.storage.BackupList;
 import org.personalcontainers.core.api.storage.BackupMessages;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.operation.BackupAction;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.Parallel;
 import org.personalcontainers.lab.real.RealLab;

@@ -27,7 +27,7 @@ import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
-import org.personalcontainers.lab.drill.PacketFilter;
+import org.personalcontainers.lab.drill.harness.PacketFilter;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.RealLab;

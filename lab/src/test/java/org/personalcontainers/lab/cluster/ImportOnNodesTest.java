@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.BrickDiskState;

@@ -16,7 +16,7 @@ import org.personalcontainers.core.api.storage.BackupList;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.RealLab;

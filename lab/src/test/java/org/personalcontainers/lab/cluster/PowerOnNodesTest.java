@@ -24,7 +24,7 @@ import org.personalcontainers.core.doctor.DiagnosticReport;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.operation.Operation;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.cluster.DatabaseStack.Database;
 import org.personalcontainers.lab.real.Await;

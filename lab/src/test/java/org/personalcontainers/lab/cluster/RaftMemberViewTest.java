@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 class RaftMemberViewTest {
   private static final ClusterStatus.Manager LEADER =

@@ -15,7 +15,7 @@ import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.LabException;
 import org.personalcontainers.lab.real.RealLab;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;
 import org.personalcontainers.lab.real.CommandResult;

@@ -2,7 +2,7 @@ package org.personalcontainers.lab.cluster;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.lab.drill.SplitBrainInjector;
+import org.personalcontainers.lab.drill.harness.SplitBrainInjector;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNodes;

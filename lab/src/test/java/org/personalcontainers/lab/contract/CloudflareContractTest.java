@@ -8,7 +8,7 @@ import org.personalcontainers.acme.dns.AuthoritativeServers;
 import org.personalcontainers.acme.dns.CloudflareZone;
 import org.personalcontainers.acme.dns.WritableZone;
 import org.personalcontainers.core.spec.DnsCredential;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.xbill.DNS.SimpleResolver;
 
 /** Runs the zone contract against a fake of Cloudflare's documented API. See {@link FakeDnsApi}. */

@@ -8,7 +8,7 @@ import org.personalcontainers.acme.dns.AuthoritativeServers;
 import org.personalcontainers.acme.dns.DigitalOceanZone;
 import org.personalcontainers.acme.dns.WritableZone;
 import org.personalcontainers.core.spec.DnsCredential;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.personalcontainers.lab.cluster.KnotServer;
 import org.xbill.DNS.SimpleResolver;
 

@@ -14,11 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.SwarmId;
@@ -27,6 +22,11 @@ import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.Subnet;
 
 /** The behavior that the simulated and the real Docker daemon share. */
 abstract class DockerContract extends SwarmContract {

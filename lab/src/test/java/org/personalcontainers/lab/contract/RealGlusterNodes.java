@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.personalcontainers.core.port.DockerDaemon;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.host.GlusterCliAdapter;
 import org.personalcontainers.lab.real.BrickDiskState;

@@ -14,7 +14,7 @@ import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.Rfc2136Zone;
 import org.personalcontainers.acme.dns.WritableZone;
 import org.personalcontainers.core.spec.DnsCredential;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 import org.personalcontainers.lab.cluster.KnotServer;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;

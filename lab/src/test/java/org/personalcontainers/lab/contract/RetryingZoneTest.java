@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.WritableZone;
-import org.personalcontainers.core.spec.DomainName;
+import org.personalcontainers.core.value.DomainName;
 
 /** Retries cover a short outage of the name server, but not a permanent one. */
 class RetryingZoneTest {

@@ -20,17 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The stack behavior that the simulated and the real Docker daemon share. No service has to run,

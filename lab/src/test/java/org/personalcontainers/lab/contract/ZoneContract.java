@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.acme.dns.AddressUpdater;
 import org.personalcontainers.acme.dns.ChallengeRecord;
 import org.personalcontainers.acme.dns.WritableZone;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.DnsRecordState;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.lab.cluster.KnotServer;
 import org.personalcontainers.lab.real.Await;
 

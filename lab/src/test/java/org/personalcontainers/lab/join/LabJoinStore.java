@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.manager.cluster.join.JoinStore;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.ClusterStateDocument;

@@ -13,7 +13,6 @@ import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmRole;
@@ -30,6 +29,7 @@ import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.reconciler.PlanFunction;
 

@@ -18,15 +18,17 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.SwarmId;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickId;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.core.volume.VolumeId;
-import org.personalcontainers.lab.sim.Deviation.Subject;
 import org.personalcontainers.lab.sim.Simulation.Outcome;
+import org.personalcontainers.lab.sim.oracle.DeadNodes;
+import org.personalcontainers.lab.sim.oracle.Deviation;
+import org.personalcontainers.lab.sim.oracle.Deviation.Subject;
 
 /** Checks that a dead node explains only the deviations that it causes. */
 class RunVerdictTest {

@@ -5,12 +5,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.BrickRootContent;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickId;
 import org.personalcontainers.core.volume.PeerId;
 

@@ -3,7 +3,7 @@ package org.personalcontainers.lab.vm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.lab.real.RealNodes;
 
 /** A node with the architecture of a Raspberry Pi joins three others, and uses their storage. */

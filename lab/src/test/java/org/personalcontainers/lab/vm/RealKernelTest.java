@@ -22,7 +22,7 @@ import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.cluster.ClusterHealthCheck;
 import org.personalcontainers.lab.cluster.LabIngress;
-import org.personalcontainers.lab.drill.HealthProbe;
+import org.personalcontainers.lab.drill.harness.HealthProbe;
 import org.personalcontainers.lab.image.ImageStore;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.BrickDiskState;

@@ -18,7 +18,7 @@ edit StateSchema 's/StoredDocument::content\)\);/StoredDocument::content, new Mi
   DocumentContent rename(StoredDocument it, String from, String to) {
     return it.name().value().equals("cluster") ? DocumentContent.of(it.content().text().replaceFirst(from, to)) : it.content();
   } }));/'
-edit NodeStatus 's/record NodeStatus\(/$&\@org.personalcontainers.core.spec.StoredDefault("0") int added,/; s/new NodeStatus\(/$&1,/g'
+edit NodeStatus 's/record NodeStatus\(/$&\@org.personalcontainers.core.value.StoredDefault("0") int added,/; s/new NodeStatus\(/$&1,/g'
 edit StatusCollector 's/new NodeStatus\(/$&1,/g'
 "$jdk/bin/javac" -proc:none -parameters -d classes -cp "$(printf '%s:' tree-*/usr/share/personal-containers/*/*.jar)" sources/*
 

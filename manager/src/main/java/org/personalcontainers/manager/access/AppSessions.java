@@ -8,7 +8,7 @@ import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.api.workload.StackOwners;
 import org.personalcontainers.core.login.LoginSessions;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Derives from the sessions of the web UI who can open which app. It stores nothing. */
 public record AppSessions(UserRepository users, StackOwners owners) {

@@ -8,7 +8,7 @@ import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.api.access.CallerIdentity.Method;
 import org.personalcontainers.core.api.access.TokenList;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The client of an API request.

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.core.login.LoginCode;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The unused codes of this manager. They are in memory, so that opening an app needs no quorum.

@@ -14,7 +14,7 @@ import org.personalcontainers.core.api.access.CallerIdentity.Method;
 import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.api.access.TokenList.Kind;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.access.UserRecord.Token;
 
 /** Creates, lists and removes bearer tokens, including the session tokens of logins. */

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.personalcontainers.core.api.access.UserList;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * A user's key for time-based one-time passwords (RFC 6238), with the parameters that all apps

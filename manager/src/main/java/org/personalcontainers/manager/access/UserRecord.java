@@ -11,8 +11,8 @@ import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.api.access.Enrollment;
 import org.personalcontainers.core.api.access.TokenList;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /**

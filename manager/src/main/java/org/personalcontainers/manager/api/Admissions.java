@@ -3,7 +3,7 @@ package org.personalcontainers.manager.api;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.cluster.NodeList;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /** The API's access to pending join requests. Thread-safe. */

@@ -10,7 +10,7 @@ import org.personalcontainers.core.acme.AddressUpdate;
 import org.personalcontainers.core.api.cluster.JoinKeyList;
 import org.personalcontainers.core.api.cluster.NodeList;
 import org.personalcontainers.core.spec.JoinKeyId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.join.ClusterCaRecords;
 import org.personalcontainers.manager.cluster.join.JoinKeyRepository;
 import org.personalcontainers.manager.cluster.join.NodeAdmission;

@@ -8,7 +8,7 @@ import org.personalcontainers.core.api.NoBody;
 import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.BackupAction;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.storage.backup.BackupBrowser;
 import org.personalcontainers.manager.storage.backup.BackupService;

@@ -21,7 +21,7 @@ import org.personalcontainers.core.api.cluster.ClusterApi;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.api.storage.StorageApi;
 import org.personalcontainers.core.api.workload.WorkloadApi;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.access.LoginCodes;
 import org.personalcontainers.manager.access.PasswordHasher;

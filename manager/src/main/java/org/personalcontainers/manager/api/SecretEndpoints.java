@@ -13,7 +13,7 @@ import org.personalcontainers.core.api.workload.SecretList;
 import org.personalcontainers.core.api.workload.SetSecretRequest;
 import org.personalcontainers.core.api.workload.SetSecretResult;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.value.SecretName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.NameListFormatter;
 import org.personalcontainers.manager.store.secret.SecretRepository;

@@ -13,7 +13,7 @@ import org.personalcontainers.core.api.workload.StackLogs;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.NameListFormatter;

@@ -5,7 +5,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.monitoring.ClusterUsage;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.api.monitoring.RecentUsage;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;

@@ -25,7 +25,7 @@ import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.monitoring.usage.UsageMonitor;
 import org.personalcontainers.manager.store.RaftRole;

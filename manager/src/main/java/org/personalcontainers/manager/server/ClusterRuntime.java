@@ -17,7 +17,7 @@ import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.join.RevocationList;
 import org.personalcontainers.manager.cluster.maintenance.MaintenanceHandler;
 import org.personalcontainers.manager.cluster.maintenance.MaintenanceScheduler;

@@ -15,7 +15,7 @@ import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.process.PeriodicTask;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.ApiRouter;
 import org.personalcontainers.manager.api.ApiWiring;

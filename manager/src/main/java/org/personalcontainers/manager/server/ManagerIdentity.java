@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.membership.ManagerStatus;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.transport.identity.CertificatePemCodec;

@@ -3,7 +3,7 @@ package org.personalcontainers.manager.server;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 
 /**

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.peer.PeerConfig;
 import org.personalcontainers.manager.cluster.peer.jgroups.JGroupsPeerGroup;
 import org.personalcontainers.manager.cluster.peer.jgroups.PeerAddress;

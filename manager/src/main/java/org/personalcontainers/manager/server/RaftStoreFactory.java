@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 import org.personalcontainers.manager.cluster.membership.MemberCommand;
 import org.personalcontainers.manager.cluster.membership.RaftGroupNames;
 import org.personalcontainers.manager.control.reconciler.ClusterState;

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.store;
 
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /**
  * A slash-separated document name, such as {@code cluster}, {@code history/12} or {@code

@@ -2,7 +2,7 @@ package org.personalcontainers.manager.store;
 
 import java.util.Comparator;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Identifies a Raft member by its node and its current key. A node that has lost its disk has a new

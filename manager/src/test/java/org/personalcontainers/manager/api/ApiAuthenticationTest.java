@@ -24,7 +24,7 @@ import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.control.state.CachedObservations;
 import org.personalcontainers.manager.control.state.ManagerPeers;

@@ -25,7 +25,7 @@ import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.login.LoginCode;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.access.LoginCodes;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 import org.personalcontainers.transport.http.ServerResponse;

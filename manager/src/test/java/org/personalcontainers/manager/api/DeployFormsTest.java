@@ -43,9 +43,9 @@ import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 
 /** Tests the endpoints that deploy an app, a built-in stack or compose text. */

@@ -36,7 +36,7 @@ import org.personalcontainers.core.api.workload.WorkloadApi;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 import org.personalcontainers.transport.http.ServerResponse;
 

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeviceAndLanPlacement;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.status.ServiceStatus;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
 import org.personalcontainers.transport.http.ServerResponse;
 
 class HostAccessApiTest {

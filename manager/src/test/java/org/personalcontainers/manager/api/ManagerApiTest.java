@@ -22,7 +22,7 @@ import org.personalcontainers.core.api.control.RevisionList;
 import org.personalcontainers.core.api.control.SpecRevision;
 import org.personalcontainers.core.api.monitoring.EventList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.reconciler.CommitResult;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;
 import org.personalcontainers.manager.store.MemberId;

@@ -10,7 +10,7 @@ import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.api.access.AccessApi;
 import org.personalcontainers.core.api.access.TokenList;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.api.UserApiFixture.Client;
 
 /** Tests the names of tokens, and their limit to named stacks. */

@@ -20,7 +20,7 @@ import org.personalcontainers.core.api.access.Enrollment;
 import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.transport.enrollment.EnrollmentCode;
 import org.personalcontainers.transport.http.ServerRequest;
 import org.personalcontainers.transport.http.ServerResponse;

@@ -33,7 +33,7 @@ import org.personalcontainers.core.api.access.TokenList;
 import org.personalcontainers.core.api.access.UserList;
 import org.personalcontainers.core.api.monitoring.MonitoringApi;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.access.UserAuthenticator;
 import org.personalcontainers.manager.api.UserApiFixture.Client;

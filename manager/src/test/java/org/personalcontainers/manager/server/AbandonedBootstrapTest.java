@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.membership.ManagerStatus;
 import org.personalcontainers.manager.cluster.membership.MemberCommand;
 import org.personalcontainers.manager.cluster.membership.RaftPeer;

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.personalcontainers.core.json.StepRequest;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.Subnet;
 
 /** Generates small, valid values of any message or document for {@link ReleasedFormatsTest}. */
 final class SampleGenerator {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 class VersionedStoreTest {
   private static final MemberId PI1 = new MemberId(new NodeName("pi1"), "0123456789abcdef");

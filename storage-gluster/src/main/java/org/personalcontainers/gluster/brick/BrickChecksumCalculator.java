@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
 import org.personalcontainers.core.operation.BrickChecksums;
-import org.personalcontainers.core.spec.Digests;
+import org.personalcontainers.core.value.Digests;
 
 /** Computes checksums over the path, owner, mode and content of a brick's files. */
 public final class BrickChecksumCalculator {

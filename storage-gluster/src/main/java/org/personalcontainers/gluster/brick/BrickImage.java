@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.status.BrickFileReport.ChangeType;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.ShardChecksums;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.core.volume.Gfid;
 
 /**

@@ -16,8 +16,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.gluster.brick.BrickFileWalker;
 import org.personalcontainers.gluster.command.GlusterCli;
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.gluster.command.GlusterCli;
 import org.personalcontainers.gluster.command.LockRetry;
 

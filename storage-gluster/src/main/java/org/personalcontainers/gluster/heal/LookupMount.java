@@ -2,8 +2,8 @@ package org.personalcontainers.gluster.heal;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The command for a temporary mount through which files are looked up, so that Gluster heals them.

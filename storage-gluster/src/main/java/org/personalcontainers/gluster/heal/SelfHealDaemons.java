@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Brick;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.PeerId;
 import org.personalcontainers.gluster.command.BrickProcesses;
 

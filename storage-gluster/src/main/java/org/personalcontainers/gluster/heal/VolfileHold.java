@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * Keeps this node's mounts of a volume from fetching a new volfile while a brick is added. Reads

@@ -14,12 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.personalcontainers.core.health.StorageHealth;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.HostPath;
 import org.personalcontainers.core.volume.PeerId;
 
 /** Probes this node's bricks in the background, because a failing disk can hang. Thread-safe. */

@@ -10,14 +10,14 @@ import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.BrickStep;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.VolumeStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 

@@ -8,8 +8,8 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.MaintenanceTask;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /**

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** Selects the nodes that host a volume's bricks, with the arbiter last. */

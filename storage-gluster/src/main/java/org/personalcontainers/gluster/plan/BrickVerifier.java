@@ -16,8 +16,8 @@ import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.EncodedJobResult;
 import org.personalcontainers.core.operation.JobStatus;
 import org.personalcontainers.core.plan.OperationSteps;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /**

@@ -9,8 +9,8 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Plans the trusted storage pool, then its volumes, then their mounts on every node. */
 public final class GlusterPlanner implements ResourcePlanner {

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.operation.BackgroundJob;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /**

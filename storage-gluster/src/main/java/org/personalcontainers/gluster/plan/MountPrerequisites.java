@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.spec.FirewallMode;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Checks whether a new node is ready to mount a running volume. A mount that starts too early hangs

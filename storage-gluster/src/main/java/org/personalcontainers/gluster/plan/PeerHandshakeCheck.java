@@ -2,8 +2,8 @@ package org.personalcontainers.gluster.plan;
 
 import java.util.Optional;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.GlusterPeer;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /** Checks whether all members have completed their handshake with a node that rejoined the pool. */

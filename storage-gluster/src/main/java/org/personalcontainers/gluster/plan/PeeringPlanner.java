@@ -16,10 +16,7 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.FirewallMode;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
@@ -30,6 +27,9 @@ import org.personalcontainers.core.step.GlusterdStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /**

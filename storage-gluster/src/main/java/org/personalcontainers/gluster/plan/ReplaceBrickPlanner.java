@@ -7,8 +7,6 @@ import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.step.BrickStep.ReplaceBrick;
@@ -17,6 +15,8 @@ import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StorageStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.gluster.plan.VolumeContext.DirectoryState;
 

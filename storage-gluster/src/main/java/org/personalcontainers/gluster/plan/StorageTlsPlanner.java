@@ -9,12 +9,12 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.status.StorageTlsStatus;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 
 /** Gives every node a key and a certificate for Gluster, and the cluster's TLS setting. */
 public final class StorageTlsPlanner implements ResourcePlanner {

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The options that are set on every managed volume. Other options that the operator sets are left

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.operation.BackgroundJob.ChecksumBrick;
 import org.personalcontainers.core.operation.BrickChecksums;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 
 final class BrickChecksumCalculatorTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");

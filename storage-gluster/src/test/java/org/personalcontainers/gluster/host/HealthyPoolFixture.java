@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** A pool of three members with one volume, from recorded gluster output. */
 abstract class HealthyPoolFixture {

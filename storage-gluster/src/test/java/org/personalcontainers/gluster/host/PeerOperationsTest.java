@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /** Tests restoring a daemon's UUID and resetting its pool state. */

@@ -1,8 +1,8 @@
 package org.personalcontainers.transport.agent;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Identifies an agent.

@@ -5,7 +5,7 @@ import java.util.List;
 import org.personalcontainers.core.api.workload.FileTransfers;
 import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A path in the data of one mount of a stack.

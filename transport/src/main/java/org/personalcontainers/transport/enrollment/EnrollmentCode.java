@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.spec.Digests;
+import org.personalcontainers.core.value.Digests;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 
 /**

@@ -3,7 +3,7 @@ package org.personalcontainers.transport.identity;
 import java.security.PublicKey;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The SHA-256 hash of an X.509-encoded public key, in lower-case hexadecimal. */
 public record KeyFingerprint(String value) implements StringValue<KeyFingerprint> {

@@ -1,8 +1,8 @@
 package org.personalcontainers.transport.join;
 
 import java.time.Duration;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /**

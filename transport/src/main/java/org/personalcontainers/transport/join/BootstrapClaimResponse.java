@@ -2,8 +2,8 @@ package org.personalcontainers.transport.join;
 
 import java.time.Duration;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.NodeName;
 
 /** A node's response to a bootstrap claim. */
 public sealed interface BootstrapClaimResponse {

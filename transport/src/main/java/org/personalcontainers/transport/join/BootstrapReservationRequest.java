@@ -2,8 +2,8 @@ package org.personalcontainers.transport.join;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 /**

@@ -1,6 +1,6 @@
 package org.personalcontainers.transport.join;
 
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** The result of a {@link BootstrapReservationRequest}. Either all nodes are claimed or none. */
 public sealed interface BootstrapReservationResult {

@@ -1,8 +1,8 @@
 package org.personalcontainers.transport.join;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
 
 /** The join server's response to a poll. */
 public sealed interface JoinDecision {

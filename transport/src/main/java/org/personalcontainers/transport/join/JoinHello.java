@@ -1,7 +1,7 @@
 package org.personalcontainers.transport.join;
 
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinKeyId;
+import org.personalcontainers.core.value.ClusterName;
 
 /**
  * The first message of the join protocol. The server responds with a {@link JoinChallenge}, whether

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import javax.crypto.Mac;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.Digests;
 import org.personalcontainers.core.spec.JoinKey;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.Digests;
 import org.personalcontainers.transport.identity.TlsChannelBinding;
 
 /**

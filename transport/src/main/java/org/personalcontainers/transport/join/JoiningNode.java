@@ -1,8 +1,8 @@
 package org.personalcontainers.transport.join;
 
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The identity of a node that requests to join, except for its public key.

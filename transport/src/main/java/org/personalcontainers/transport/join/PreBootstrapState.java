@@ -3,8 +3,8 @@ package org.personalcontainers.transport.join;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.cluster.BootstrapMessages.MissingNode;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinKey;
+import org.personalcontainers.core.value.ClusterName;
 
 /**
  * The agent's state before bootstrap. It contains the join key, so the agent sends it only to the

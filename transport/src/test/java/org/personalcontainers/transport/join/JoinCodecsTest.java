@@ -12,11 +12,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKeyId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.identity.KeyFingerprint;
 
 class JoinCodecsTest {

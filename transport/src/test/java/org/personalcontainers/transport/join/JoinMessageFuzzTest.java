@@ -9,12 +9,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.json.DecodeException;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.JoinKeyId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.identity.TlsIdentity;
 
 /** Fuzzes the join messages, which come from unauthenticated clients and servers. */

@@ -10,10 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.JoinKey;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 class JoinTranscriptTest {
   private static final NodePublicKey PI4 =

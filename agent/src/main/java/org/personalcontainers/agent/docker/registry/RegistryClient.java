@@ -52,8 +52,8 @@ import org.personalcontainers.core.image.RegistryRequest.FindLatest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.image.RegistryResponse.Cause;
 import org.personalcontainers.core.image.UpdatePolicy;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * Uses the registry's HTTP API for what Docker cannot do: list tags, read an image's config, and

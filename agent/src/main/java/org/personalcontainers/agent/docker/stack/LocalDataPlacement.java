@@ -22,20 +22,20 @@ import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.ShareName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Pins services whose data exists on only one node to that node.

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
-import org.personalcontainers.core.compose.ContentHashedName;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Creates and prunes the swarm configs and secrets of a stack. */
 record StackConfigsAndSecrets(DockerApiClient api) {

@@ -23,10 +23,10 @@ import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.agent.docker.client.TaskListReader;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.RegistryResponse;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Reads the status of all stacks. One request lists the services, and tasks are fetched only for

@@ -15,22 +15,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.agent.docker.swarm.SwarmNodeMapper;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.NetworkNamespace;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
 import org.personalcontainers.core.compose.yaml.StackExtensions;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.TaskDistribution;
 import org.personalcontainers.core.status.TaskError;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 /** A stack's service as Docker's {@code GET /services} returns it, and its status. */
 public record StackServiceJson(

@@ -20,11 +20,11 @@ import org.personalcontainers.core.api.workload.StackTasks;
 import org.personalcontainers.core.api.workload.StackTasks.Task;
 import org.personalcontainers.core.api.workload.StackTasks.TaskState;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.TaskDistribution;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** Lists the tasks of a stack or node. Works only on a swarm manager. */
 public record StackTaskReader(DockerApiClient api) {

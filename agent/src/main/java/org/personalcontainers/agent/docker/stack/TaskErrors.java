@@ -17,10 +17,10 @@ import org.personalcontainers.core.image.ImageDetails;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.image.RegistryResponse;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ServiceStatus.Rollout;
 import org.personalcontainers.core.status.TaskError;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
 
 /** Extracts from {@code GET /tasks} why the tasks of a service exited or could not start. */
 public final class TaskErrors {

@@ -7,11 +7,11 @@ import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
 import org.personalcontainers.agent.docker.client.DockerResults;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.NetworkName;
 
 /** Creates Docker networks. An existing network is never modified. */
 public record DockerNetworkOperations(

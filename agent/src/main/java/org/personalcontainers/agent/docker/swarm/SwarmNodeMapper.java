@@ -15,11 +15,6 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmId;
@@ -27,6 +22,11 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** Converts between the JSON of {@code GET /nodes} and the swarm status types. */
 public final class SwarmNodeMapper {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 

@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.StackName;
 
 /** Uses the exact error output of the docker CLI. */
 class DockerStackDeployCommandTest {

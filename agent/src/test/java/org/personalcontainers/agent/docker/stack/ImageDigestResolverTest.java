@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
 import org.personalcontainers.agent.docker.stack.StackOperations.ImageDigestResolver;
-import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 
 /** Tests that a stack's containers use the same image, wherever and whenever they start. */
 class ImageDigestResolverTest extends StackDaemonFixture {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceHashLabel;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;
@@ -29,7 +29,7 @@ import org.personalcontainers.core.image.RegistryRequest;
 import org.personalcontainers.core.image.RegistryResponse;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Tests how registry credentials reach swarm, and the errors of failed pulls. */
 class RegistryCredentialsTest extends StackDaemonFixture {

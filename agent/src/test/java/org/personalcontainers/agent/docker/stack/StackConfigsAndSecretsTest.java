@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.docker.FakeDockerDaemon;
 import org.personalcontainers.agent.docker.client.DockerApiResponse;
-import org.personalcontainers.core.compose.ContentHashedName;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
+import org.personalcontainers.core.value.StackName;
 
 /** Tests pruning of a stack's unused configs and secrets. */
 class StackConfigsAndSecretsTest {

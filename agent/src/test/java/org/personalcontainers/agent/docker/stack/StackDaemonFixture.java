@@ -16,12 +16,12 @@ import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
 import org.personalcontainers.agent.docker.swarm.UnderlayInterface;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.status.TaskError;
+import org.personalcontainers.core.value.StackName;
 
 /** A fixture with a fake daemon that reports one stack in the format of a real daemon. */
 public abstract class StackDaemonFixture {

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.docker.FakeDockerDaemon;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.ContentHashedName;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ResourceName;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.DockerComposeFile;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** Tests which requests are sent to the daemon, and in which order. */
 class StackOperationsTest {

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.workload.StackTasks;
 import org.personalcontainers.core.api.workload.StackTasks.TaskState;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 class StackTaskReaderTest extends StackDaemonFixture {
   private List<StackTasks.Task> read(String... tasks) throws IOException {

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.NodeName;
 
 class SwarmNodeMapperTest {
   private static final String ID = "0123456789abcdefghijklmno";

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.docker.FakeDockerDaemon;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.status.SwarmNetwork;
+import org.personalcontainers.core.value.NetworkName;
 
 /** Models rented servers that communicate over a private network. */
 class UnderlayInterfaceTest {

@@ -1,7 +1,7 @@
 package org.personalcontainers.core.api.access;
 
 import java.util.List;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The running apps behind the cluster's login that a user can open. */
 public record AppLinks(List<App> apps) {

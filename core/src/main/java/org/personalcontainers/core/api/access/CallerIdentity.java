@@ -1,7 +1,7 @@
 package org.personalcontainers.core.api.access;
 
 import org.personalcontainers.core.api.UserRole;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The client of a request, as the manager has authenticated it.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The unexpired bearer tokens that the client can manage. */
 public record TokenList(List<Token> tokens) {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.UserName;
 import org.personalcontainers.core.api.UserRole;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /** The users of the cluster, sorted by name. */
 public record UserList(List<User> users) {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.diagnostic.DiagnosticResult;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** The requests and responses for bootstrapping a cluster. */
 public final class BootstrapMessages {

@@ -2,8 +2,8 @@ package org.personalcontainers.core.api.cluster;
 
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Identifies the cluster.

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.json.PendingUpdates;
 import org.personalcontainers.core.operation.MaintenanceTask;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.MaintenanceSpec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The maintenance window and the pending updates.

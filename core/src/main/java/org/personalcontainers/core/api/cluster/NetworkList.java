@@ -3,10 +3,10 @@ package org.personalcontainers.core.api.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.Subnet;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.Subnet;
 
 /** The networks in the cluster spec. */
 public record NetworkList(List<Network> networks) {

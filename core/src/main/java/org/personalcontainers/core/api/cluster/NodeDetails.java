@@ -7,15 +7,15 @@ import java.util.SortedSet;
 import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.storage.VolumeList;
-import org.personalcontainers.core.spec.DevicePath;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.SwarmMembership;
+import org.personalcontainers.core.value.DevicePath;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The details of one node.

@@ -2,8 +2,8 @@ package org.personalcontainers.core.api.cluster;
 
 import java.util.List;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /** The nodes of the cluster and the nodes with a pending join request. */
 public record NodeList(List<ClusterStatus.Node> nodes, List<PendingNode> pending) {

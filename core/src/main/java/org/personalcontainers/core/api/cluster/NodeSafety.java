@@ -2,11 +2,11 @@ package org.personalcontainers.core.api.cluster;
 
 import java.util.List;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.status.FailoverObstacle;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * Whether the cluster keeps working while a node is off.

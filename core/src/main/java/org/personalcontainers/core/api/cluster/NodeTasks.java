@@ -2,7 +2,7 @@ package org.personalcontainers.core.api.cluster;
 
 import java.util.List;
 import org.personalcontainers.core.api.workload.StackTasks;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /** The tasks that swarm wants to run on a node, ordered by stack, service and slot. */
 public record NodeTasks(List<Item> tasks) {

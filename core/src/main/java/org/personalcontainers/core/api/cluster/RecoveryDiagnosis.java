@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import org.personalcontainers.core.health.StorageRecoveryAssessment;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.plan.SurvivingBricks;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * What a recovery on one manager would do, and what it would lose.

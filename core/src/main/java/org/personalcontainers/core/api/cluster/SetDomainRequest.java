@@ -3,10 +3,10 @@ package org.personalcontainers.core.api.cluster;
 import java.util.Optional;
 import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsProvider;
-import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.DynamicDnsSpec;
-import org.personalcontainers.core.spec.EmailAddress;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * Makes a domain that of the cluster. An omitted value stays as it is in cluster.yml.

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.api.cluster;
 
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * Shuts down the cluster.

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.value.NodeName;
 
 /** The steps that need an operator's approval. */
 public record ApprovalList(List<Approval> approvals) {

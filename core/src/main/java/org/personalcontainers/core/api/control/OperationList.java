@@ -7,9 +7,9 @@ import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.OperationId;
 import org.personalcontainers.core.operation.OperationProgress;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
+import org.personalcontainers.core.value.VolumeName;
 
 /** The running operations and the most recent finished ones, oldest first. */
 public record OperationList(List<Item> operations) {

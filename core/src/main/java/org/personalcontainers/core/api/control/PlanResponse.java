@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.ledger.ApprovalId;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * All steps that the reconciler is predicted to run.

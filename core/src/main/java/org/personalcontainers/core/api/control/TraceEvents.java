@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** A trace in the Trace Event Format, which Perfetto and chrome://tracing can display. */
 public record TraceEvents(List<Event> traceEvents) {

@@ -8,12 +8,12 @@ import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.storage.BackupStatus;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.ClusterName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The status of the cluster, as last observed by the leader.

@@ -3,7 +3,7 @@ package org.personalcontainers.core.api.monitoring;
 import java.time.Instant;
 import java.util.Optional;
 import org.personalcontainers.core.api.workload.StackList;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * A message of the watch stream. An absent status or stack list is unchanged or not available.

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.SwarmServiceName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** The current resource usage of nodes and services. 1000 millicores are one fully used CPU. */
 public record ClusterUsage(List<Node> nodes, List<Service> services) {

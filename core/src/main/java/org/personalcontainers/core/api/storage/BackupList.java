@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.BackupId;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The complete backups in the repository, newest first.

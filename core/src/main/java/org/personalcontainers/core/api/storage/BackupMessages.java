@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.control.OperationList;
-import org.personalcontainers.core.spec.RepositoryUrl;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.value.RepositoryUrl;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /** The requests and responses for setting up backups and restoring them. */
 public final class BackupMessages {

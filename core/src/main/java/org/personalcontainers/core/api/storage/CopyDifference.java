@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The shards in which the copies of a block volume differ, although Gluster considers them equal.

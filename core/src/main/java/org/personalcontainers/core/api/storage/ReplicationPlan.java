@@ -3,10 +3,10 @@ package org.personalcontainers.core.api.storage;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.DirectoryContents;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * What replicating a local volume does.

@@ -3,7 +3,7 @@ package org.personalcontainers.core.api.storage;
 import java.util.List;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.BackupId;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * The backups that the recovery key has signed, newest first.

@@ -3,14 +3,14 @@ package org.personalcontainers.core.api.storage;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.SharePassword;
 import org.personalcontainers.core.spec.ShareSpec;
-import org.personalcontainers.core.spec.ShareUrl;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ShareStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.ShareUrl;
+import org.personalcontainers.core.value.StackName;
 
 /** The NAS shares in cluster.yml. */
 public record ShareList(List<Share> shares) {

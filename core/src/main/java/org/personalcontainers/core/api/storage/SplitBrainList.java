@@ -1,8 +1,8 @@
 package org.personalcontainers.core.api.storage;
 
 import java.util.List;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BrickFileReport;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.Gfid;
 import org.personalcontainers.core.volume.VolumeFilePath;
 

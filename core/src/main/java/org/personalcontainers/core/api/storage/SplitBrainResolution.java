@@ -3,7 +3,7 @@ package org.personalcontainers.core.api.storage;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.api.control.OperationList;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.VolumeFilePath;
 
 /**

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.health.FindingCode;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /**
  * The volumes in the cluster spec.

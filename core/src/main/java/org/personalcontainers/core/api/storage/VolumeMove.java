@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.StorageKind;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The operation that moves a named volume, or a directory that a stack mounts.

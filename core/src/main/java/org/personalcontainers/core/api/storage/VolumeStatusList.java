@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.control.OperationList;
 import org.personalcontainers.core.health.Finding;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The health of volumes.

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.api.workload;
 
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A manager's request to an agent to run a command in one of its containers.

@@ -1,8 +1,8 @@
 package org.personalcontainers.core.api.workload;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * A manager's request to an agent to write a piece of an upload.

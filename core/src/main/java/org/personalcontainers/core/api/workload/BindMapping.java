@@ -2,7 +2,7 @@ package org.personalcontainers.core.api.workload;
 
 import java.util.Optional;
 import org.personalcontainers.core.compose.BindSourcePath;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * What replaces a bind mount of a path on the client's machine.

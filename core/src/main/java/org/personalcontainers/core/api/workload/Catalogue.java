@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.StackSetting;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /** The built-in stacks. */
 public record Catalogue(List<Entry> entries) {

@@ -2,7 +2,7 @@ package org.personalcontainers.core.api.workload;
 
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * A request to create a stack from compose text, or to change the text of a stack.

@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * A request to deploy a stack.

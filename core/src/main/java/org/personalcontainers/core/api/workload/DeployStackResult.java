@@ -7,10 +7,10 @@ import org.personalcontainers.core.api.control.ApplySpecResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.variable.VariableName;
 import org.personalcontainers.core.operation.OperationId;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The result of deploying a stack.

@@ -2,7 +2,7 @@ package org.personalcontainers.core.api.workload;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * What a deployment means for the user.

@@ -10,7 +10,7 @@ import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** An item of an exec session's stream. The last one is {@link Exited} or {@link Failed}. */
 public sealed interface ExecEvent {

@@ -3,7 +3,7 @@ package org.personalcontainers.core.api.workload;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Runs a command in the running task with the lowest replica number that matches.

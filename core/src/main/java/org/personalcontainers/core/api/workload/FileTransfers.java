@@ -2,8 +2,8 @@ package org.personalcontainers.core.api.workload;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
 
 /** The messages with which a client copies files to and from the mounts of a stack. */
 public final class FileTransfers {

@@ -3,9 +3,9 @@ package org.personalcontainers.core.api.workload;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.compose.DatabaseEngine;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The messages with which a client imports a project from a Compose host. */
 public final class ImportMessages {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.image.RegistryCredential;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.Schedule;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Schedule;
+import org.personalcontainers.core.value.StackName;
 
 /** Services that run on a schedule. */
 public record JobList(List<Job> jobs) {

@@ -2,7 +2,7 @@ package org.personalcontainers.core.api.workload;
 
 import java.util.Optional;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Where the data of one mount lives.

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.RegistryHost;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * An image that is stored in the cluster. Its configuration and layers are lists of chunks, which

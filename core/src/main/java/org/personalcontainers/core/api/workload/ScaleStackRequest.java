@@ -2,7 +2,7 @@ package org.personalcontainers.core.api.workload;
 
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * A request to scale services of a stack.

@@ -3,8 +3,8 @@ package org.personalcontainers.core.api.workload;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StackName;
 
 /** The cluster secrets, without their values. */
 public record SecretList(List<Secret> secrets) {

@@ -4,8 +4,8 @@ import java.util.List;
 import org.personalcontainers.core.api.control.ApplySpecResult;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The result of setting a secret.

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.SharedResource;
-import org.personalcontainers.core.spec.GitUrl;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.SourceName;
+import org.personalcontainers.core.value.GitUrl;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.SourceName;
 
 /** The Git repositories that the cluster follows. */
 public record SourceList(List<Source> sources) {

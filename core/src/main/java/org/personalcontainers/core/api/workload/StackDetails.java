@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * One revision of a stack with its compose file.

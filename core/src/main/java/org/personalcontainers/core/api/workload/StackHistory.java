@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The stored revisions of a stack, newest first. */
 public record StackHistory(List<Revision> revisions) {

@@ -10,9 +10,9 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.image.ImageReference;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.StoredDefault;
 import org.personalcontainers.core.status.FailoverObstacle;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * All stacks, including those that were deployed directly with Docker.

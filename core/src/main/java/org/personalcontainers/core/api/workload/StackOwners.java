@@ -3,8 +3,8 @@ package org.personalcontainers.core.api.workload;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.api.UserName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The user who owns each stack name. A deployer can use only their own stacks. All other stacks

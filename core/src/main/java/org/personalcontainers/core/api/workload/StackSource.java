@@ -6,12 +6,12 @@ import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The source of a stack's latest deployment.

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The tasks of a stack, including the stopped ones that swarm still stores. They are ordered by

@@ -9,9 +9,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.personalcontainers.core.compose.BindSourcePath;
-import org.personalcontainers.core.spec.Digests;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.Digests;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StoredDefault;
 
 /**
  * One piece of the content of a bind mount source. The client sends the pieces in order, and can

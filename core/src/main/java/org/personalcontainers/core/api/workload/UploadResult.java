@@ -1,8 +1,8 @@
 package org.personalcontainers.core.api.workload;
 
 import java.util.List;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.StoredDefault;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.StoredDefault;
 
 /** The state of an upload to a path on the cluster volume. */
 public record UploadResult(

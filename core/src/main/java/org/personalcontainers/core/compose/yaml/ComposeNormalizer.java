@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.compose.yaml.ValueSchema.Dropped;
-import org.personalcontainers.core.compose.yaml.ValueSchema.FixedKeys;
-import org.personalcontainers.core.compose.yaml.ValueSchema.Ignored;
-import org.personalcontainers.core.compose.yaml.ValueSchema.Rejected;
-import org.personalcontainers.core.compose.yaml.ValueSchema.Restricted;
-import org.personalcontainers.core.compose.yaml.ValueSchema.Rule;
-import org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.ValueSchema;
+import org.personalcontainers.core.compose.document.ValueSchema.Dropped;
+import org.personalcontainers.core.compose.document.ValueSchema.FixedKeys;
+import org.personalcontainers.core.compose.document.ValueSchema.Ignored;
+import org.personalcontainers.core.compose.document.ValueSchema.Rejected;
+import org.personalcontainers.core.compose.document.ValueSchema.Restricted;
+import org.personalcontainers.core.compose.document.ValueSchema.Rule;
+import org.personalcontainers.core.compose.document.ValueSchema.ScalarType;
+import org.personalcontainers.core.compose.interpolation.Interpolator;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -24,22 +27,23 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /**
  * Normalizes a compose file for swarm: interpolates variables, drops unsupported keys and checks
  * the type of every value. In the result, only non-string scalars have the plain style.
  */
-final class ComposeNormalizer {
+public final class ComposeNormalizer {
   private final ScalarNormalizer scalars;
   private final ComposeDiagnostics diagnostics;
 
-  ComposeNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostics) {
+  public ComposeNormalizer(Interpolator interpolator, ComposeDiagnostics diagnostics) {
     this.scalars = new ScalarNormalizer(interpolator, diagnostics);
     this.diagnostics = diagnostics;
   }
 
   /** Returns empty if the value is dropped or an error was reported. */
-  Optional<YamlNode> normalize(KeyPath path, ValueSchema schema, YamlNode tree) {
+  public Optional<YamlNode> normalize(KeyPath path, ValueSchema schema, YamlNode tree) {
     if (tree instanceof YamlNode.Invalid || diagnostics.problems().isFull()) {
       return Optional.empty();
     }

@@ -15,20 +15,22 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.EnvParseResult;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ResourceName;
-import org.personalcontainers.core.compose.SecretReference;
-import org.personalcontainers.core.compose.SecretReferences;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.ComposePrinter;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.interpolation.EnvFileParser;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SecretReference;
+import org.personalcontainers.core.compose.rendered.SecretReferences;
+import org.personalcontainers.core.compose.variable.EnvParseResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ConfigOrSecretExtractor.UploadedFiles;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
@@ -36,11 +38,13 @@ import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Renders a self-contained compose file in which every service is labeled with its content hash.
  */
-final class ComposeRenderer {
+public final class ComposeRenderer {
   private final StackName stack;
   private final UploadedFiles files;
   private final ConfigOrSecretExtractor configs;
@@ -197,7 +201,7 @@ final class ComposeRenderer {
                         : volume));
   }
 
-  static Set<ResourceName> volumes(ComposeService service) {
+  public static Set<ResourceName> volumes(ComposeService service) {
     return service.resources().mounts().stream()
         .filter(ServiceMount.Volume.class::isInstance)
         .map(ServiceMount.Volume.class::cast)

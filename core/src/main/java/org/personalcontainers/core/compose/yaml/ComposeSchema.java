@@ -1,15 +1,18 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType.TEXT;
+import static org.personalcontainers.core.compose.document.ValueSchema.ScalarType.TEXT;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.personalcontainers.core.compose.yaml.ValueSchema.AnyKeys;
-import org.personalcontainers.core.compose.yaml.ValueSchema.AnyOf;
-import org.personalcontainers.core.compose.yaml.ValueSchema.FixedKeys;
-import org.personalcontainers.core.compose.yaml.ValueSchema.ListOf;
-import org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType;
+import org.personalcontainers.core.compose.document.MappingSchemaBuilder;
+import org.personalcontainers.core.compose.document.UnsupportedKeys;
+import org.personalcontainers.core.compose.document.ValueSchema;
+import org.personalcontainers.core.compose.document.ValueSchema.AnyKeys;
+import org.personalcontainers.core.compose.document.ValueSchema.AnyOf;
+import org.personalcontainers.core.compose.document.ValueSchema.FixedKeys;
+import org.personalcontainers.core.compose.document.ValueSchema.ListOf;
+import org.personalcontainers.core.compose.document.ValueSchema.ScalarType;
 
 /** The schema of a swarm compose file (version 3.13), and the keys that are translated to it. */
 final class ComposeSchema {

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.Capability;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.LocalFilePath;
@@ -22,12 +21,20 @@ import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServicePort;
-import org.personalcontainers.core.compose.yaml.ComposeReferenceCheck.Section;
+import org.personalcontainers.core.compose.database.BackupLabels;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.validation.ComposeReferenceCheck;
+import org.personalcontainers.core.compose.validation.ComposeReferenceCheck.Section;
+import org.personalcontainers.core.compose.validation.DataPersistenceCheck;
+import org.personalcontainers.core.compose.validation.PortConflictCheck;
+import org.personalcontainers.core.compose.validation.TraefikLabelCheck;
 import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.UpdatePolicy;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** Parses one service of a normalized compose file. */
 final class ComposeServiceParser {

@@ -12,16 +12,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.ConfigOrSecret;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.ResourceName;
-import org.personalcontainers.core.compose.SecretReference;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.SecretReference;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Extracts the configs or secrets of a stack and replaces them with external references. They are

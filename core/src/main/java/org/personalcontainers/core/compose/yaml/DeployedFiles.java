@@ -18,20 +18,23 @@ import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ConfigOrSecret;
-import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.RequiredFile;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * Recovers the local files of a deployed stack from its rendered form, so that an edited compose

@@ -7,10 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BindSourcePath;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.ComposePrinter;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
 import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * Replaces the read-only mount of a directory with a mount of each of its files, which become

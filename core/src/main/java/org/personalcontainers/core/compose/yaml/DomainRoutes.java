@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,14 +13,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** Adds the HTTPS routes of {@code --domain} to a file that has no labels for them. */
 final class DomainRoutes {

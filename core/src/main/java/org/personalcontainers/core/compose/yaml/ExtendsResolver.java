@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeErrorHints;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
 import org.personalcontainers.core.spec.tree.ExpansionBudget;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -16,10 +20,10 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
 
 /** Merges each service with the service in the same file that its {@code extends} key names. */
-final class ExtendsResolver {
-  static final String KEY = "extends";
+public final class ExtendsResolver {
+  public static final String KEY = "extends";
 
-  static final int MAX_CHAIN = 10;
+  public static final int MAX_CHAIN = 10;
 
   /** Keys that take a mapping or a list of NAME=VALUE. */
   private static final Set<String> ASSIGNMENTS =
@@ -37,7 +41,7 @@ final class ExtendsResolver {
     this.root = new ComposeNode(KeyPath.ROOT, document);
   }
 
-  YamlNode.Mapping resolve() {
+  public YamlNode.Mapping resolve() {
     return YamlTreeEdits.mapServices(
         (YamlNode.Mapping) root.tree(), (node, service) -> resolve(node, service, 0));
   }
@@ -94,7 +98,7 @@ final class ExtendsResolver {
     return Optional.empty();
   }
 
-  static YamlNode.Mapping merge(YamlNode.Mapping inherited, YamlNode.Mapping own) {
+  public static YamlNode.Mapping merge(YamlNode.Mapping inherited, YamlNode.Mapping own) {
     Map<String, Entry> entries = new LinkedHashMap<>(inherited.byKey());
     for (Entry entry : own.entries()) {
       entries.merge(

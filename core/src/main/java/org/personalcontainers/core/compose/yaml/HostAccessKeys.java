@@ -8,14 +8,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.NetworkNamespace;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.DevicePath;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.spec.FloatingAddress;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.value.DevicePath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
 
 /**
  * Reads the service keys {@code devices} and {@code x-lan-address}. They stay in a rendered file,
@@ -134,7 +137,7 @@ public final class HostAccessKeys {
   }
 
   /** Reads a service that has been normalized without errors. */
-  static Optional<HostAccess> read(ComposeNode service) {
+  public static Optional<HostAccess> read(ComposeNode service) {
     List<HostAccess.Device> devices =
         service.itemsAt(DEVICES).stream().map(HostAccessKeys::device).toList();
     Optional<IpAddress> address =

@@ -6,16 +6,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.IngressNetworks;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.ValueSchema;
+import org.personalcontainers.core.compose.document.ValueSchema.ScalarType;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * Translates the top-level keys {@code x-external-host-names} and {@code x-container-port} to

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.MountOptions;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
@@ -22,12 +21,14 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StorageChoices;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.SystemPaths;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
 import org.personalcontainers.core.image.ImageDetails;
 import org.personalcontainers.core.image.StackImages;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The volumes that the images of a file declare, and that it does not mount. Swarm deletes them

@@ -2,9 +2,10 @@ package org.personalcontainers.core.compose.yaml;
 
 import java.util.List;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.spec.tree.YamlNode;
 
@@ -22,7 +23,7 @@ public final class ImportedImages {
     return service.name() + "=" + service.image() + "=" + running;
   }
 
-  static YamlNode.Mapping apply(YamlNode.Mapping document, VariableValues values) {
+  public static YamlNode.Mapping apply(YamlNode.Mapping document, VariableValues values) {
     List<String> items =
         List.of(values.find(VARIABLE).map(VariableValue::reveal).orElse("").split(" "));
     return values.find(VARIABLE).isEmpty()

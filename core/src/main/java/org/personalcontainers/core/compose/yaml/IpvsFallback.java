@@ -10,12 +10,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.ServicePort.Mode;
 import org.personalcontainers.core.compose.ServicePort.Range;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 

@@ -13,15 +13,17 @@ import java.util.function.UnaryOperator;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.MountOptions;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.HostPath;
 
 /** Replaces bind mounts of paths on the user's machine with configs or with paths on the nodes. */
 public final class LocalBindRewriter {
@@ -57,7 +59,7 @@ public final class LocalBindRewriter {
   }
 
   /** In a valid file, the items correspond to the service's parsed mounts. */
-  static List<ComposeNode> volumes(ComposeFile file, ComposeService service) {
+  public static List<ComposeNode> volumes(ComposeFile file, ComposeService service) {
     return ComposeNode.root(file).itemsAt("services", service.name().value(), "volumes");
   }
 

@@ -10,18 +10,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.AccessChange;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.ingress.AccessChange;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
 import org.personalcontainers.core.login.ExemptPath;
 import org.personalcontainers.core.login.LoginRoute;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Turns {@code --auth cluster}, or the labels for it, into a Traefik middleware on every router of
@@ -49,7 +53,7 @@ public final class LoginLabels {
   private LoginLabels() {}
 
   /** A mistake is an error, because it would leave the app open. */
-  static void check(ComposeNode service, ComposeDiagnostics diagnostics) {
+  public static void check(ComposeNode service, ComposeDiagnostics diagnostics) {
     service
         .child("labels")
         .filter(labels -> ComposeLabels.of(Optional.of(labels)).containsKey(LABEL))

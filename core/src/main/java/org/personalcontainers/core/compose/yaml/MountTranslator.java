@@ -7,10 +7,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.StorageChoices;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * Applies the {@link StorageChoices} to a file. A chosen absolute path or anonymous volume becomes

@@ -13,15 +13,16 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.VolumeLocation;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The named volumes of a compose file that one node has at a time, and the service label that pins

@@ -12,17 +12,21 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.JobSchedule;
 import org.personalcontainers.core.compose.ServiceHashLabel;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.ServiceOverride;
 import org.personalcontainers.core.compose.ServicePort;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.Schedule;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.ComposePrinter;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.Schedule;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** Reads and overrides the services of a rendered compose file. */
 public record RenderedServices(ComposeFile file) {

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -8,16 +8,20 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.yaml.ValueSchema.ScalarType;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.ValueSchema;
+import org.personalcontainers.core.compose.document.ValueSchema.ScalarType;
+import org.personalcontainers.core.compose.interpolation.Interpolator;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Style;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /**
  * Interpolates and type-checks scalar values. The expected type determines how unquoted text is

@@ -4,12 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.MappingSchemaBuilder;
+import org.personalcontainers.core.compose.document.ValueSchema;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * Implements the {@code build} key. The client builds each image, and passes its name as a
@@ -90,7 +96,7 @@ public final class ServiceBuilds {
   }
 
   /** Replaces the key with the image that was built. */
-  static YamlNode.Mapping apply(
+  public static YamlNode.Mapping apply(
       YamlNode.Mapping tree,
       ComposeNormalizer normalizer,
       ComposeDiagnostics diagnostics,

@@ -5,12 +5,14 @@ import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServicePort;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.ShareName;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlNode.Scalar;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.ShareName;
 
 /**
  * Applies defaults to a service: a stopped container restarts without delay, because the delay adds

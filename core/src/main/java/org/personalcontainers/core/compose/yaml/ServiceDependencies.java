@@ -12,13 +12,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceDependency;
 import org.personalcontainers.core.compose.ServiceDependency.Condition;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /**
  * Checks and reads {@code depends_on}. The key stays in the rendered file, where the leader reads

@@ -7,10 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.JobSchedule;
-import org.personalcontainers.core.spec.CronSchedule;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.CronSchedule;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /** Replaces the service keys of docker compose with their equivalents under {@code deploy}. */
 record ServiceKeyTranslator(ComposeDiagnostics diagnostics) {

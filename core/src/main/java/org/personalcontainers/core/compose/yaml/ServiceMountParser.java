@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.List;
 import java.util.Locale;
@@ -16,15 +16,17 @@ import org.personalcontainers.core.compose.MountOptions.Consistency;
 import org.personalcontainers.core.compose.MountOptions.Propagation;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** Parses a service mount in short or long syntax. */
-record ServiceMountParser(ComposeDiagnostics diagnostics) {
+public record ServiceMountParser(ComposeDiagnostics diagnostics) {
   /** The options for SELinux and macOS have no effect. */
   private static final Set<String> SHORT_OPTIONS =
       Set.of("ro", "rw", "nocopy", "z", "Z", "consistent", "cached", "delegated");
 
-  Optional<ServiceMount> parse(ComposeNode node) {
+  public Optional<ServiceMount> parse(ComposeNode node) {
     return node.scalar().isPresent()
         ? diagnostics.parse(node, text -> parseShort(node, text))
         : parseLong(node);
@@ -149,7 +151,7 @@ record ServiceMountParser(ComposeDiagnostics diagnostics) {
     return found;
   }
 
-  static String keyword(Enum<?> value) {
+  public static String keyword(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 

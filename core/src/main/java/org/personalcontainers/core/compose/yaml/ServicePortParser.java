@@ -1,6 +1,6 @@
 package org.personalcontainers.core.compose.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.Locale;
 import java.util.Map;
@@ -11,9 +11,12 @@ import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.ServicePort.Mode;
 import org.personalcontainers.core.compose.ServicePort.Protocol;
 import org.personalcontainers.core.compose.ServicePort.Range;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.UnsupportedKeys;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /** Parses a service port in short or long syntax. */
 record ServicePortParser(ComposeDiagnostics diagnostics) {

@@ -14,13 +14,17 @@ import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.NetworkNamespace;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Implements {@code network_mode: service:NAME}; see ADR 96. The key stays in a rendered file, so

@@ -4,8 +4,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeErrorHints;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.MappingSchemaBuilder;
+import org.personalcontainers.core.compose.document.ValueSchema;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.interpolation.DollarSignLocator;
+import org.personalcontainers.core.compose.interpolation.Interpolator;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.image.RegistryHost;
 import org.personalcontainers.core.spec.tree.KeyPath;
@@ -89,7 +98,8 @@ public final class StackExtensions {
                         YamlTreeEdits.withSetting(deploy, "labels", NO_PRE_PULL_LABEL, "true")));
   }
 
-  static void validate(Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
+  public static void validate(
+      Mapping tree, ComposeNormalizer normalizer, ComposeDiagnostics diagnostics) {
     parseNotes(tree, normalizer);
     parseLogin(tree, normalizer, diagnostics);
   }
@@ -99,7 +109,7 @@ public final class StackExtensions {
   }
 
   /** Errors are ignored, because {@link ComposeYaml#parse} has reported them. */
-  static <T> Optional<T> read(
+  public static <T> Optional<T> read(
       String text, VariableValues values, UnaryOperator<VariableValue> filter, Parser<T> parser) {
     ParseContext context = new ParseContext(ComposeErrorHints.COMPOSE, "", text);
     if (!(SanitizedSource.of(text, context) instanceof SanitizedSource.Lines(var lines))) {

@@ -4,8 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.BindSourcePath;
+import org.personalcontainers.core.compose.database.BackupLabels;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.validation.ComposeReferenceCheck;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
 

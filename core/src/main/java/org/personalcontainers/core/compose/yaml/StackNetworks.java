@@ -9,10 +9,15 @@ import java.util.function.Consumer;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ResourceName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.ComposeLabels;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.ComposePrinter;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.validation.ComposeReferenceCheck;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Finds the networks that swarm creates for a stack: those that its services use and that are not
@@ -22,7 +27,7 @@ public final class StackNetworks {
   private StackNetworks() {}
 
   /** Returns the definition of each network by its swarm name. */
-  static SortedMap<String, String> of(ComposeFile file, StackName stack) {
+  public static SortedMap<String, String> of(ComposeFile file, StackName stack) {
     SortedMap<String, String> networks = new TreeMap<>();
     for (ResourceName key : used(file)) {
       YamlNode.Mapping network = network(file, key);
@@ -54,7 +59,7 @@ public final class StackNetworks {
     return document;
   }
 
-  static SortedSet<ResourceName> used(ComposeFile file) {
+  public static SortedSet<ResourceName> used(ComposeFile file) {
     SortedSet<ResourceName> used = new TreeSet<>();
     for (ComposeService service : file.services().values()) {
       used.addAll(used(service));
@@ -63,7 +68,7 @@ public final class StackNetworks {
   }
 
   /** Returns the networks of a service, or the default network if it lists none. */
-  static SortedSet<ResourceName> used(ComposeService service) {
+  public static SortedSet<ResourceName> used(ComposeService service) {
     SortedSet<ResourceName> used = new TreeSet<>(service.references().networks());
     if (used.isEmpty()) {
       used.add(new ResourceName(ComposeReferenceCheck.DEFAULT_NETWORK));

@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import org.personalcontainers.core.compose.StackCatalogue;
 import org.personalcontainers.core.compose.StackSetting;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.SettingName;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.compose.document.ComposeErrorHints;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SanitizedSource;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
+import org.personalcontainers.core.value.SettingName;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /** Finds settings in cluster.yml that the catalogue stack does not have. They are usually typos. */
 public final class UnknownSettingCheck {

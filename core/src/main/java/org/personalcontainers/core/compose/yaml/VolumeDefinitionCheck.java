@@ -7,9 +7,11 @@ import org.personalcontainers.core.compose.BlockVolumeGroup;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.StorageKind;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.ComposeDiagnostics;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.StackName;
 
 /** Validates the storage settings of named volumes. */
 public final class VolumeDefinitionCheck {

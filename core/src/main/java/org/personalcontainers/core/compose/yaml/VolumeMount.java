@@ -13,11 +13,15 @@ import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.compose.VolumeLocation;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
+import org.personalcontainers.core.compose.privilege.ComposePrivileges;
+import org.personalcontainers.core.compose.validation.DataPersistenceCheck;
 import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A mount of a named volume or of a path on the nodes, in a source file or a rendered one.
@@ -44,7 +48,7 @@ public record VolumeMount(
   static final String STORAGE_KEY = "x-storage";
   static final String SIZE_KEY = "x-size";
   static final String INITIAL_SIZE_KEY = "x-initial-size";
-  static final String BLOCK_SUFFIX = BlockVolumeName.DOCKER_SUFFIX;
+  public static final String BLOCK_SUFFIX = BlockVolumeName.DOCKER_SUFFIX;
   private static final String SHARED_SUFFIX = ".volume";
 
   /** How the file defines the source of a mount. */
@@ -122,7 +126,7 @@ public record VolumeMount(
         volume.textAt(INITIAL_SIZE_KEY).map(Long::valueOf));
   }
 
-  static boolean hasDriver(ComposeNode volume) {
+  public static boolean hasDriver(ComposeNode volume) {
     return !volume.textAt("driver").orElse("local").equals("local")
         || volume.child("driver_opts").isPresent();
   }

@@ -16,12 +16,14 @@ import org.personalcontainers.core.compose.MountOptions;
 import org.personalcontainers.core.compose.ResourceName;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageKind;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.ShareName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.document.YamlTreeEdits;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Rewrites the mounts of a compose file, so that Docker uses the kind of storage chosen for each.
@@ -125,7 +127,7 @@ public final class VolumeRewriter {
   }
 
   /** Docker refuses to start a container while the data directory is missing. */
-  static SortedMap<String, String> options(BlockVolumeName volume) {
+  public static SortedMap<String, String> options(BlockVolumeName volume) {
     return new TreeMap<>(
         Map.of("type", "none", "o", "bind", "device", volume.dataDirectory().value()));
   }

@@ -3,7 +3,7 @@ package org.personalcontainers.core.spec.tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** The path of a value in a file, such as networks.lan.pool or managers[1]. */
 public record KeyPath(List<String> segments) {

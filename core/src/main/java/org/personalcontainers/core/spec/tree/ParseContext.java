@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SpellingSuggester;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /** Collects the problems, key positions and value origins while one file is parsed. */
 public final class ParseContext {

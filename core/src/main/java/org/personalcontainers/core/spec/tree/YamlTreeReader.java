@@ -1,6 +1,6 @@
 package org.personalcontainers.core.spec.tree;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

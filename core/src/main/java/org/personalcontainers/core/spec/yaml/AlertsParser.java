@@ -1,6 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.AlertUrl;
 import org.personalcontainers.core.spec.AlertsSpec;
 import org.personalcontainers.core.spec.AlertsSpec.Email;
 import org.personalcontainers.core.spec.AlertsSpec.MinimumSeverity;
 import org.personalcontainers.core.spec.AlertsSpec.Ntfy;
 import org.personalcontainers.core.spec.AlertsSpec.Webhook;
-import org.personalcontainers.core.spec.EmailAddress;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
+import org.personalcontainers.core.value.AlertUrl;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SecretName;
 
 /** Parses the {@code alerts} section. */
 record AlertsParser(ParseContext context) {

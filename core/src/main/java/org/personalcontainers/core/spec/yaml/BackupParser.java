@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.BackupSpec.Retention;
-import org.personalcontainers.core.spec.CronSchedule;
-import org.personalcontainers.core.spec.RepositoryUrl;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.value.CronSchedule;
+import org.personalcontainers.core.value.RepositoryUrl;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /** Parses the {@code backup} section. */
 final class BackupParser {

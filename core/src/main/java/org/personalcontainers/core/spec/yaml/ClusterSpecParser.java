@@ -7,25 +7,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.AlertsSpec;
 import org.personalcontainers.core.spec.BackupSpec;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.FailoverSpec;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.MaintenanceSpec;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.SettingName;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.ShareSpec;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.StackSpec;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.TimeZoneName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
+import org.personalcontainers.core.value.ClusterName;
+import org.personalcontainers.core.value.SettingName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.TimeZoneName;
 
 /** Parses all sections of cluster.yml, and continues after errors. */
 record ClusterSpecParser(ParseContext context, HostNameResolver resolver) {

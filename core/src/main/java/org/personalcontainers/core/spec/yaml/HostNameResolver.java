@@ -1,7 +1,7 @@
 package org.personalcontainers.core.spec.yaml;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.IpAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** Resolves a host name, only to suggest an address in a remedy. It can block but never throws. */
 public interface HostNameResolver {

@@ -4,10 +4,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.tree.YamlScalars;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.IpAddress;
 
 /** Sets one key of the ingress section of cluster.yml, and leaves all other lines unchanged. */
 public final class IngressEditor {

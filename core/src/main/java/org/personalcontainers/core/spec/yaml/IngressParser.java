@@ -1,6 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -11,12 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.AlertUrl;
-import org.personalcontainers.core.spec.CaCertificate;
 import org.personalcontainers.core.spec.DnsSpec;
-import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.DynamicDnsSpec;
-import org.personalcontainers.core.spec.EmailAddress;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IngressSpec.Acme;
@@ -24,17 +20,21 @@ import org.personalcontainers.core.spec.IngressSpec.Challenge;
 import org.personalcontainers.core.spec.IngressSpec.NodeSelection;
 import org.personalcontainers.core.spec.IngressSpec.Ui;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.SpellingSuggester;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+import org.personalcontainers.core.value.AlertUrl;
+import org.personalcontainers.core.value.CaCertificate;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.SpellingSuggester;
+import org.personalcontainers.core.value.Subnet;
 
 /** Parses the {@code ingress} section. */
 record IngressParser(

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.List;
 import java.util.Optional;
@@ -12,18 +12,18 @@ import java.util.function.Function;
 import org.personalcontainers.core.spec.DnsProvider;
 import org.personalcontainers.core.spec.DnsSpec;
 import org.personalcontainers.core.spec.DnsZone;
-import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.TsigAlgorithm;
-import org.personalcontainers.core.spec.TsigKeyName;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.TsigKeyName;
 
 /** Parses {@code ingress.zones} and {@code ingress.wildcards}. */
 record IngressZonesParser(ParseContext context, MappingReader ingress) {

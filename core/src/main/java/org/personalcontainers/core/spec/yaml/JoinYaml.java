@@ -1,13 +1,11 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.tree.DecodedText;
@@ -18,6 +16,8 @@ import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlTreeReader;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
 
 /** Parses join.yml. The methods never throw and do no I/O. Error messages never contain the key. */
 public final class JoinYaml {

@@ -1,18 +1,18 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SpellingSuggester;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /** Parses the {@code managers} key: auto, or an odd number of node names. */
 record ManagersParser(ParseContext context, PartialNodeSpecs nodes) {

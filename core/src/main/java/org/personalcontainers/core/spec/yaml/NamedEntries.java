@@ -2,12 +2,12 @@ package org.personalcontainers.core.spec.yaml;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.InvalidValueException;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlValueDescriptions;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** Parses the entries of mappings whose keys are user-defined names. */
 final class NamedEntries {

@@ -1,6 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,21 +11,21 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NetworkSpec.Encryption;
 import org.personalcontainers.core.spec.NetworkSpec.Macvlan;
 import org.personalcontainers.core.spec.NetworkSpec.Overlay;
-import org.personalcontainers.core.spec.SettingName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.SourcePosition;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.SettingName;
+import org.personalcontainers.core.value.Subnet;
 
 /** Parses the {@code networks} section. The ingress network is always added. */
 record NetworksParser(ParseContext context, PartialNodeSpecs nodes) {

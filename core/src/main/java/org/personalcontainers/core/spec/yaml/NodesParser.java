@@ -1,6 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.HashMap;
 import java.util.List;
@@ -13,12 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
@@ -26,6 +21,11 @@ import org.personalcontainers.core.spec.tree.YamlNode.Entry;
 import org.personalcontainers.core.spec.tree.YamlNode.Extent;
 import org.personalcontainers.core.spec.tree.YamlNode.Mapping;
 import org.personalcontainers.core.spec.tree.YamlScalars;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Subnet;
 
 /** Parses the {@code nodes} section. */
 final class NodesParser {

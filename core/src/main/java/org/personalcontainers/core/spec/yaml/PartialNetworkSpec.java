@@ -2,13 +2,13 @@ package org.personalcontainers.core.spec.yaml;
 
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.SettingName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.SettingName;
+import org.personalcontainers.core.value.Subnet;
 
 /** The values of a network that could be parsed. */
 sealed interface PartialNetworkSpec {

@@ -3,11 +3,11 @@ package org.personalcontainers.core.spec.yaml;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
 
 /** The values of a node that could be parsed. */
 record PartialNodeSpec(

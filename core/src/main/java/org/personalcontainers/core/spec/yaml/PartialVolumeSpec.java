@@ -2,11 +2,11 @@ package org.personalcontainers.core.spec.yaml;
 
 import java.util.List;
 import java.util.Optional;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.spec.tree.KeyPath;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** The values of a volume that could be parsed. */
 record PartialVolumeSpec(

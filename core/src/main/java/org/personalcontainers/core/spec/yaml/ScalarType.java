@@ -8,7 +8,7 @@ import org.personalcontainers.core.spec.tree.YamlScalars;
  * Parses, validates and prints one type of scalar.
  *
  * @param example a valid value, for use in remedies
- * @param parse throws {@link org.personalcontainers.core.spec.InvalidValueException} if the value
+ * @param parse throws {@link org.personalcontainers.core.value.InvalidValueException} if the value
  *     is invalid
  * @param format returns the YAML text of a value
  */

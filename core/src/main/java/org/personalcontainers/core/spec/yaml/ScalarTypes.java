@@ -1,6 +1,6 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.util.Collection;
 import java.util.List;
@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SpellingSuggester;
 import org.personalcontainers.core.spec.tree.YamlNode;
 import org.personalcontainers.core.spec.tree.YamlScalars;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SpellingSuggester;
 
 /** The types of scalars. They follow YAML 1.2: the expected type decides how a value is read. */
 final class ScalarTypes {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.ShareSpec;
-import org.personalcontainers.core.spec.ShareUrl;
 import org.personalcontainers.core.spec.tree.KeyPath;
 import org.personalcontainers.core.spec.tree.ParseContext;
 import org.personalcontainers.core.spec.tree.YamlNode;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.ShareUrl;
 
 /** Parses the {@code shares} section. */
 record SharesParser(ParseContext context) {

@@ -1,12 +1,12 @@
 package org.personalcontainers.core.spec.yaml;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.spec.FailoverSpec;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /** Parses and formats durations in Docker's notation: 500ms, 6s, 1m30s, 1h. */
 final class SpecDurations {

@@ -15,14 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.privilege.ComposePrivileges;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.StackName;
 
 class ComposePrivilegesTest {
   private static final StackName STACK = new StackName("blog");

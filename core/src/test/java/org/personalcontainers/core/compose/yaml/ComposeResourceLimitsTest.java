@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.SanitizedSource;
+import org.personalcontainers.core.value.StackName;
 
 /** Any compose file must be parsed or rejected quickly. */
 class ComposeResourceLimitsTest {

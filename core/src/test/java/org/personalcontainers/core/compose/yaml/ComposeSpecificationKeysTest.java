@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableValues;
 
 /**
  * No key of the Compose Specification is reported as unknown. The list omits the keys below those

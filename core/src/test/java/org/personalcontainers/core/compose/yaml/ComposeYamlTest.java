@@ -20,16 +20,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.ContentHashedName;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.StackName;
 
 class ComposeYamlTest {
   private static final StackName STACK = new StackName("blog");

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.HostAccess;
-import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.DevicePath;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.DevicePath;
+import org.personalcontainers.core.value.StackName;
 
 class HostAccessKeysTest {
   private static final ServiceName APP = new ServiceName("app");

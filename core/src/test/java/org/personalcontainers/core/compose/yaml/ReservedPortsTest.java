@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableValues;
 
 /** Tests the ports that the nodes' own daemons need. */
 class ReservedPortsTest {

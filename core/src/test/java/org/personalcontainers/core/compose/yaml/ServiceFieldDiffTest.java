@@ -11,11 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.compose.RenderResult;
 import org.personalcontainers.core.compose.ServiceFieldChange;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.StackName;
 
 class ServiceFieldDiffTest {
   private static final String SETTINGS = "x-settings: {PIN: {type: secret}, LEVEL: {type: text}}\n";

@@ -19,14 +19,15 @@ import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.HostAccess;
 import org.personalcontainers.core.compose.NetworkNamespace;
-import org.personalcontainers.core.compose.RenderResult;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceDependency;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.document.ComposeNode;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.rendered.RenderResult;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.StackName;
 
 class SharedNetworksTest {
   private static final ServiceName APP = new ServiceName("app");

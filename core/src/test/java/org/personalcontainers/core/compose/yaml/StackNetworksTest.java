@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.StackName;
 
 /** Tests which networks swarm creates for a stack. */
 class StackNetworksTest {

@@ -16,7 +16,8 @@ import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.StackSetting;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.document.ComposePrinter;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.spec.tree.FileProblem;
 
 /** Tests {@code x-settings} and {@code x-only-if}. */

@@ -9,12 +9,12 @@ import net.jqwik.api.Combinators;
 import org.personalcontainers.core.spec.DnsProvider;
 import org.personalcontainers.core.spec.DnsSpec;
 import org.personalcontainers.core.spec.DnsZone;
-import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SecretName;
 import org.personalcontainers.core.spec.TsigAlgorithm;
-import org.personalcontainers.core.spec.TsigKeyName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.core.value.TsigKeyName;
 
 /** Generates all valid combinations of challenge type and DNS settings. */
 record DnsArbitraries(Challenge challenge, Optional<DnsSpec> dns) {

@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.AgentAddress;
-import org.personalcontainers.core.spec.ClusterName;
 import org.personalcontainers.core.spec.JoinFile;
 import org.personalcontainers.core.spec.JoinKey;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.JoinYaml.JoinFileParser;
+import org.personalcontainers.core.value.AgentAddress;
+import org.personalcontainers.core.value.ClusterName;
 
 class JoinYamlTest {
   private static final Path REFERENCE = Path.of("../docs/reference/join.yml");

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** The images in the block store, and the machines that can write to them. */
 public final class BlockImages {

@@ -2,9 +2,9 @@ package org.personalcontainers.lab.sim.world;
 
 import java.util.List;
 import java.util.SortedSet;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** Tracks whether a machine's brick disk is mounted. */
 final class BrickDisk {

@@ -8,13 +8,7 @@ import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.spec.FloatingAddress;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.ShareName;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.GroupId;
 import org.personalcontainers.core.status.HostAccessStatus;
@@ -22,6 +16,12 @@ import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.ShareStatus;
 import org.personalcontainers.core.status.StorageTlsStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The contents of a machine's two disks. */
 final class Disks {

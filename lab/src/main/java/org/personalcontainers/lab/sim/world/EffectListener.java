@@ -1,6 +1,6 @@
 package org.personalcontainers.lab.sim.world;
 
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Called just before and after each durable effect. An exception from it unwinds the current

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
 import org.personalcontainers.core.status.GlusterVolume;
 import org.personalcontainers.core.status.HostStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /** The in-memory state of a glusterd and the brick processes that it started. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.personalcontainers.core.operation.BackgroundJob;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Decides how the background jobs that start from now on behave. */
 public final class JobFaults {

@@ -3,12 +3,12 @@ package org.personalcontainers.lab.sim.world;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /** Manual actions on one machine that no step performs. */

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.GlusterDaemon;
 import org.personalcontainers.core.port.HostSystem;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Collects all facts about a node, one after the other. If one daemon fails, the other facts are

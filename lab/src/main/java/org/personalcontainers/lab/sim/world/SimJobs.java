@@ -13,9 +13,9 @@ import org.personalcontainers.core.operation.BrickChecksums;
 import org.personalcontainers.core.operation.JobId;
 import org.personalcontainers.core.operation.JobReport;
 import org.personalcontainers.core.operation.JobStatus;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.step.Impact;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The background jobs of a machine. A job takes a few seconds, and has its effect at the end. */
 final class SimJobs {

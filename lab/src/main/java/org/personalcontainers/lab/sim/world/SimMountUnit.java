@@ -1,8 +1,8 @@
 package org.personalcontainers.lab.sim.world;
 
 import java.util.List;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /** A systemd mount unit. */

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.personalcontainers.core.port.BlockDevices;
 import org.personalcontainers.core.port.DaemonResult;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.status.DirtyShards;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
 
 /**
  * The block volumes and the fence of a simulated machine. A device that cannot reach the bricks

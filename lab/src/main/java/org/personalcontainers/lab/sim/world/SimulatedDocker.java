@@ -9,19 +9,13 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.image.RegistryCredential;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.DockerDaemon;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NetworkName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MacvlanNodeConfig;
 import org.personalcontainers.core.status.SwarmId;
@@ -30,6 +24,12 @@ import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.Subnet;
 
 /** The Docker port of a simulated machine. */
 final class SimulatedDocker implements DockerDaemon {

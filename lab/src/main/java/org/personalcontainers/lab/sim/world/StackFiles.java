@@ -6,7 +6,7 @@ import org.personalcontainers.core.json.DataUsage;
 import org.personalcontainers.core.json.JobResults;
 import org.personalcontainers.core.operation.DataLocation;
 import org.personalcontainers.core.operation.JobStatus;
-import org.personalcontainers.core.spec.BlockVolumeName;
+import org.personalcontainers.core.value.BlockVolumeName;
 
 /** The data of stacks. A location has only a size, and a copy has the size of its source. */
 public final class StackFiles {

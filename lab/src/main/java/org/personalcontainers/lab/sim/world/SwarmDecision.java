@@ -6,13 +6,13 @@ import java.util.SortedMap;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.SwarmNodeUpdate;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.Subnet;
 
 /** The swarm leader's decision on a request. */
 sealed interface SwarmDecision {

@@ -10,13 +10,13 @@ import java.util.function.BiConsumer;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.JoinToken;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 
 /** Simulates swarm init and swarm join, including joins that complete in the background. */
 final class SwarmJoins {

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.personalcontainers.core.port.JoinToken;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** The swarm state that a Docker daemon has on disk. */
 sealed interface SwarmState {

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.Subnet;
 
 /** Simulates leader election and replication in all swarms. */
 final class Swarms {

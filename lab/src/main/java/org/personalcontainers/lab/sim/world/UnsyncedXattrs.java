@@ -3,8 +3,8 @@ package org.personalcontainers.lab.sim.world;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.BrickContent;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 
 /** Volume-id xattrs that are not on disk yet and are lost in a power cut. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.agent.docker.client.DockerApiClient;
 import org.personalcontainers.agent.docker.registry.DockerRegistryApi;
 import org.personalcontainers.agent.docker.stack.StackOperations.ImageDigestResolver;
-import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNodes;
 import org.personalcontainers.lab.real.ServiceContainers;

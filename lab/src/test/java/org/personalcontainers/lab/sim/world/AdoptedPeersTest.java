@@ -19,8 +19,6 @@ import org.personalcontainers.agent.executor.StepExecutor;
 import org.personalcontainers.core.json.StepPayload;
 import org.personalcontainers.core.port.DaemonResult;
 import org.personalcontainers.core.port.GlusterDaemon;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPeer;
 import org.personalcontainers.core.status.GlusterPool;
@@ -31,6 +29,8 @@ import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.PoolStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.StorageStep;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.PeerId;
 
 /** Tests pool steps on pi1, whose pool knows pi2 by its domain name and pi3 by its address. */

@@ -2,7 +2,7 @@ package org.personalcontainers.manager.cluster.join;
 
 import java.io.IOException;
 import java.util.List;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.join.Bootstrapper.Result;
 import org.personalcontainers.transport.join.BootstrapClaimResponse;
 

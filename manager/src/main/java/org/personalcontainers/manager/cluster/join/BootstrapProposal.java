@@ -1,6 +1,6 @@
 package org.personalcontainers.manager.cluster.join;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,10 +22,7 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.ledger.StorageTlsRecord;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
@@ -33,6 +30,9 @@ import org.personalcontainers.core.spec.yaml.ClusterYaml;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.SwarmMembership;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.transport.join.JoinCandidate;
 import org.personalcontainers.transport.join.PreBootstrapState;
 

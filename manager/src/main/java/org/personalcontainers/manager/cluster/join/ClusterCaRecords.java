@@ -2,7 +2,7 @@ package org.personalcontainers.manager.cluster.join;
 
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.value.ClusterName;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;

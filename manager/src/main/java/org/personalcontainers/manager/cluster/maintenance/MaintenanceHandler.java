@@ -16,7 +16,7 @@ import org.personalcontainers.core.operation.MaintenanceTask.MaintainNodes.Phase
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.process.BuildVersion;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.operation.OperationHandler;
 import org.personalcontainers.manager.control.operation.RunningOperation;

@@ -24,7 +24,7 @@ import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.MaintenanceSpec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.node.DrainCheck;
 import org.personalcontainers.manager.cluster.spec.SpecUpdater;
 import org.personalcontainers.manager.control.operation.OperationService;

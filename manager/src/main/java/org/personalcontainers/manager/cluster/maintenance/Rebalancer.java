@@ -22,11 +22,11 @@ import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.TaskDistribution;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.join.RevocationList;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentSet;

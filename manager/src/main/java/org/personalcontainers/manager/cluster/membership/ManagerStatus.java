@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.cluster.membership;
 
 import java.util.Optional;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.encryption.EncryptionKeyring;
 import org.personalcontainers.transport.identity.KeyFingerprint;

@@ -2,8 +2,8 @@ package org.personalcontainers.manager.cluster.membership;
 
 import java.util.List;
 import org.personalcontainers.core.api.ApiEndpoint;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.store.MemberId;
 import org.personalcontainers.manager.store.encryption.EncryptionKeyring;
 import org.personalcontainers.transport.agent.AgentEndpoints;

@@ -3,7 +3,7 @@ package org.personalcontainers.manager.cluster.membership;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.state.CachedObservations;
 

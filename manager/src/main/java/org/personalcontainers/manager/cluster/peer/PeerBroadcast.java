@@ -4,8 +4,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** A message from one manager to all others. */
 public sealed interface PeerBroadcast {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.json.DecodeException;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.cluster.peer.PeerRequest.ForwardedResponse;
 import org.personalcontainers.manager.cluster.peer.PeerRequest.PeerState;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.store.events.EventRecord;
 

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import org.personalcontainers.core.api.cluster.RecoveryDiagnosis;
 import org.personalcontainers.core.health.ManagerHealth;
 import org.personalcontainers.core.health.StateVersion;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.agents.NodeSurvey;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.NameListFormatter;

@@ -9,7 +9,7 @@ import org.personalcontainers.core.api.control.PlanResponse;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;

@@ -9,9 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
-import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.status.DirtyShards;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.transport.agent.AgentEndpoints;
 

@@ -24,7 +24,7 @@ import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.preview.PlanView;
 
 /** Builds the API representation of operations. The plan supplies their progress. */

@@ -20,14 +20,14 @@ import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** Runs the jobs of backup operations, and records their results. A handler chooses the jobs. */
 record BackupPlanner(

@@ -18,15 +18,15 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Attaches each block volume on the node where it belongs, and labels that node so that swarm runs

@@ -11,12 +11,12 @@ import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.BrickFence;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Fences a lost node whose block volumes must move, and readmits it when it has confirmed that its

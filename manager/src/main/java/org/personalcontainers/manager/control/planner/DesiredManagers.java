@@ -9,9 +9,9 @@ import java.util.SequencedSet;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.NodeName;
 
 /** Selects the nodes that should be managers. */
 public final class DesiredManagers {

@@ -12,12 +12,12 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Moves the block volumes off a draining node one stack at a time, because databases that stop and

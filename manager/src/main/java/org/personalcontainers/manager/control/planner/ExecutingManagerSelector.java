@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.NodeName;
 
 /** Selects the swarm manager that executes swarm-wide steps. */
 final class ExecutingManagerSelector {

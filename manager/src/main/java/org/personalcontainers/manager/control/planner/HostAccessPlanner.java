@@ -12,9 +12,9 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.HostAccessStatus;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.value.NodeName;
 
 /** Records each service's devices and LAN address on the nodes that can provide them. */
 final class HostAccessPlanner implements ResourcePlanner {

@@ -15,12 +15,8 @@ import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.FirewallMode;
 import org.personalcontainers.core.spec.FloatingAddress;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.ShareName;
 import org.personalcontainers.core.spec.ShareSpec;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.spec.StorageSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.HostStatus;
@@ -28,6 +24,10 @@ import org.personalcontainers.core.status.InternalIngressStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ShareStatus;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.ShareName;
+import org.personalcontainers.core.value.SortedCopies;
 import org.personalcontainers.gluster.plan.StorageTlsPlanner;
 
 /**

@@ -10,10 +10,10 @@ import org.personalcontainers.core.operation.WorkloadTask.PullImages;
 import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.StandbyStatus;
 import org.personalcontainers.core.status.StandbyStatus.ImageState;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Reports how far the nodes are with the images of an update. The {@code ImagePullController} asks

@@ -7,11 +7,11 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.value.NodeName;
 
 /** Installs the current certificate bundle on every ingress node. */
 final class IngressCertificatePlanner implements ResourcePlanner {

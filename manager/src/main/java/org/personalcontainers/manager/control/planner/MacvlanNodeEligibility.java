@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
-import org.personalcontainers.core.spec.InterfaceName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.Subnet;
 
 /** Determines which nodes can host a macvlan network and which nodes get an address range. */
 record MacvlanNodeEligibility(PlanningInput input, NetworkSpec.Macvlan macvlan) {

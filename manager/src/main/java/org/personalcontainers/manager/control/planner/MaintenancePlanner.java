@@ -19,7 +19,6 @@ import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
@@ -29,6 +28,7 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /**

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.control.planner;
 
 import java.util.Optional;
-import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
@@ -9,11 +9,11 @@ import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.SwarmNetwork;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.Subnet;
 
 /**
  * Creates the overlay networks in the spec, and the pool of the ingress. Other networks are never

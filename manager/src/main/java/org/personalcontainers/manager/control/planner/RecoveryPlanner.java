@@ -18,7 +18,6 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.plan.SurvivingBricks;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.Fact;
@@ -32,6 +31,7 @@ import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.GlusterdStep.ResetLostNode;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.MountStatus;
 import org.personalcontainers.core.volume.PeerId;
 

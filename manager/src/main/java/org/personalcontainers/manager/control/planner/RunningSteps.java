@@ -4,8 +4,8 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Step;
+import org.personalcontainers.core.value.NodeName;
 
 /** Lists the steps that are running on the observed nodes. */
 final class RunningSteps {

@@ -16,12 +16,12 @@ import org.personalcontainers.core.plan.OperationSteps;
 import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The only planner during a shutdown. The {@code ShutdownHandler} begins each phase, because that

@@ -18,12 +18,12 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.plan.StartOrder;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
 import org.personalcontainers.core.status.TaskError;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Deploys, updates and removes stacks to match their desired state. Stacks that were deployed

@@ -8,17 +8,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.HealthGate;
-import org.personalcontainers.core.compose.IngressNetworks;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmNode;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.core.volume.MountStatus;
 
 /**

@@ -13,7 +13,6 @@ import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
@@ -28,6 +27,7 @@ import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.MemberStep.RemoveMember;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Joins every node in the spec to the existing swarm, in its desired role. An instance is used for

@@ -13,7 +13,6 @@ import org.personalcontainers.core.plan.PlanBuilder;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.PlanningInput.SwarmView;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmMembership;
 import org.personalcontainers.core.status.SwarmNode;
@@ -24,6 +23,7 @@ import org.personalcontainers.core.step.MemberStep.DemoteNode;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepLock;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Promotes and demotes nodes until the swarm managers match the spec. Avoids an even number of

@@ -21,11 +21,7 @@ import org.personalcontainers.core.plan.PlanningInput.SwarmView;
 import org.personalcontainers.core.plan.ResourcePlanner;
 import org.personalcontainers.core.spec.Availability;
 import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
@@ -36,6 +32,10 @@ import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.SwarmStep;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 
 /** Plans the labels and the availability of every swarm node, and the swarm's heartbeat period. */
 final class SwarmNodePlanner implements ResourcePlanner {

@@ -7,10 +7,10 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.PredictedState;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.planner.Planner;
 
 /**

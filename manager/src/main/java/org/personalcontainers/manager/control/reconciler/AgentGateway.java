@@ -1,10 +1,10 @@
 package org.personalcontainers.manager.control.reconciler;
 
 import java.util.function.Consumer;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The leader's asynchronous access to the agents. No method blocks. Callbacks run on the reconciler

@@ -20,13 +20,13 @@ import org.personalcontainers.core.plan.ApprovalIds;
 import org.personalcontainers.core.plan.NodeRemoval;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.Impact;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The state that the leader plans from: the spec, the ledger and the desired resources. It is

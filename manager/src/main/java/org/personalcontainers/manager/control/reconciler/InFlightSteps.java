@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Tracks the steps that were in flight during an observation round.

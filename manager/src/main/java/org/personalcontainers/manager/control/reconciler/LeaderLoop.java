@@ -13,13 +13,13 @@ import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ObservationPacer;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.reconciler.Reconciler.RestartDelay;
 import org.personalcontainers.manager.store.DocumentWrite;
 

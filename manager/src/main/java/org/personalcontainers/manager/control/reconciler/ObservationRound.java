@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Observes all nodes in successive rounds. A response counts only for the round that requested it.

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.ledger.ApprovalId;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Receives the leader's activity for events and metrics. Called on the reconciler thread; must not

@@ -12,10 +12,10 @@ import java.util.Optional;
 import org.personalcontainers.core.api.control.TimingTrace;
 import org.personalcontainers.core.check.PlanViolation;
 import org.personalcontainers.core.ledger.ApprovalId;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Records recent trace spans and delegates the reconciler's callbacks to the next listener.

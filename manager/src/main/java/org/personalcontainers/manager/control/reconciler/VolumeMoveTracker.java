@@ -3,10 +3,10 @@ package org.personalcontainers.manager.control.reconciler;
 import java.util.OptionalLong;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.step.MemberStep;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Tracks whether a block volume is moving. Its app is down, so the next pass is urgent. */
 final class VolumeMoveTracker {

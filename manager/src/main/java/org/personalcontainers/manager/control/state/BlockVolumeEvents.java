@@ -17,9 +17,9 @@ import org.personalcontainers.core.operation.ClusterTask;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.store.events.EventSink;
 
 /** Records which block volumes moved, why, and how long they were unavailable. */

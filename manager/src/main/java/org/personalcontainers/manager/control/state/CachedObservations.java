@@ -3,8 +3,8 @@ package org.personalcontainers.manager.control.state;
 import java.time.Duration;
 import java.util.SortedMap;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The last observations broadcast by a leader. A manager displays them when it has none of its own,

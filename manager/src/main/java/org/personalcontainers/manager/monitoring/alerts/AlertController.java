@@ -28,7 +28,7 @@ import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.AlertsSpec;
 import org.personalcontainers.core.spec.AlertsSpec.Channel;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.monitoring.health.HealthListener;

@@ -11,7 +11,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthState;
-import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.value.ClusterName;
 
 /**
  * One message to a channel, and the body of a JSON webhook. A test has no findings.

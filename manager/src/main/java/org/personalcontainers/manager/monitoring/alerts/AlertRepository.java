@@ -8,7 +8,7 @@ import org.personalcontainers.core.api.monitoring.AlertList.Alert;
 import org.personalcontainers.core.api.monitoring.AlertList.Mute;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.spec.AlertsSpec;
-import org.personalcontainers.manager.monitoring.health.AlertFailure;
+import org.personalcontainers.manager.monitoring.health.check.AlertFailure;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentWrite;

@@ -13,14 +13,14 @@ import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.CommandRunner;
 import org.personalcontainers.core.process.ProcessCommandRunner;
-import org.personalcontainers.core.spec.AlertUrl;
 import org.personalcontainers.core.spec.AlertsSpec;
 import org.personalcontainers.core.spec.AlertsSpec.Channel;
 import org.personalcontainers.core.spec.AlertsSpec.Email;
 import org.personalcontainers.core.spec.AlertsSpec.Webhook;
-import org.personalcontainers.core.spec.EmailAddress;
-import org.personalcontainers.core.spec.SecretName;
-import org.personalcontainers.manager.monitoring.health.AlertFailure;
+import org.personalcontainers.core.value.AlertUrl;
+import org.personalcontainers.core.value.EmailAddress;
+import org.personalcontainers.core.value.SecretName;
+import org.personalcontainers.manager.monitoring.health.check.AlertFailure;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 
 /**

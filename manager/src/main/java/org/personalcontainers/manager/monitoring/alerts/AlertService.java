@@ -19,7 +19,7 @@ import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;
-import org.personalcontainers.manager.monitoring.health.AlertFailure;
+import org.personalcontainers.manager.monitoring.health.check.AlertFailure;
 import org.personalcontainers.manager.store.secret.SecretRepository;
 
 /** Lists, tests and mutes alerts. No result contains a credential or the path of a URL. */

@@ -4,6 +4,10 @@ import java.util.Optional;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.spec.AlertsSpec;
+import org.personalcontainers.manager.monitoring.health.check.AlertFailure;
+import org.personalcontainers.manager.monitoring.health.check.FindingCollector;
+import org.personalcontainers.manager.monitoring.health.check.HealthCheck;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
 
 /** Reports alert channels that do not work. */
 final class AlertHealthCheck implements HealthCheck {

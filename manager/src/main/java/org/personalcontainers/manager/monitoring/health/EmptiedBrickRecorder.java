@@ -5,10 +5,11 @@ import java.util.Map;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.VolumeRecord;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.request.ApiContext;
+import org.personalcontainers.manager.monitoring.health.storage.VolumeDataHealthCheck;
 
 /** Copies the bricks of BRICK_EMPTIED findings to the ledger, so that the planner rebuilds them. */
 public record EmptiedBrickRecorder(ApiContext context) {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.personalcontainers.core.api.storage.VolumeStatusList.HealProgress;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Estimates the speed of heals from recent numbers of pending files. Thread-safe. */
 final class HealRateTracker {

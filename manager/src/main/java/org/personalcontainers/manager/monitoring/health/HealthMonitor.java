@@ -25,8 +25,8 @@ import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.process.PeriodicTask;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.agents.AgentSource;
 import org.personalcontainers.manager.control.agents.IngressClient;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
@@ -36,6 +36,10 @@ import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
+import org.personalcontainers.manager.monitoring.health.check.RequestPathProber;
+import org.personalcontainers.manager.monitoring.health.check.VolumeState;
+import org.personalcontainers.manager.monitoring.health.node.NodeHealthCheck;
 import org.personalcontainers.manager.monitoring.status.LeaderProblems;
 import org.personalcontainers.manager.monitoring.status.ManagerView;
 import org.personalcontainers.manager.monitoring.status.StatusView;
@@ -105,7 +109,7 @@ public final class HealthMonitor implements AutoCloseable {
    *
    * @param refreshTimeout how long a status request waits for the agents, in real time
    */
-  HealthMonitor(
+  public HealthMonitor(
       ApiContext context,
       NodeName self,
       Function<NodeSpec, AgentSource<NodeHealth>> connector,

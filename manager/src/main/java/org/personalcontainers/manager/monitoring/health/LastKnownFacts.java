@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.state.CachedObservations;
 import org.personalcontainers.manager.control.state.ClusterSnapshot;
 

@@ -17,10 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.agents.AgentSource;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
 
 /** Polls the agents in parallel and keeps their latest reports. Thread-safe. */
 final class NodeHealthPoller {

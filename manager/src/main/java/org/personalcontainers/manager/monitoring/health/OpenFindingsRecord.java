@@ -33,7 +33,7 @@ public record OpenFindingsRecord(List<Finding> findings) {
     }
   }
 
-  DocumentWrite write(SortedMap<DocumentName, StoredDocument> documents) {
+  public DocumentWrite write(SortedMap<DocumentName, StoredDocument> documents) {
     StoredDocument document = documents.get(NAME);
     return new DocumentWrite.Put(
         NAME,

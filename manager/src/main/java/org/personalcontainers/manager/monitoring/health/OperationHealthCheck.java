@@ -12,6 +12,9 @@ import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
+import org.personalcontainers.manager.monitoring.health.check.FindingCollector;
+import org.personalcontainers.manager.monitoring.health.check.HealthCheck;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
 
 /**
  * Reports failed operations: as a warning while the cluster differs from the spec because of one,

@@ -16,7 +16,6 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.GlusterdStep;
@@ -26,7 +25,12 @@ import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.SwarmStep;
 import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.preview.PlanView;
+import org.personalcontainers.manager.monitoring.health.check.FindingCollector;
+import org.personalcontainers.manager.monitoring.health.check.HealthCheck;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
+import org.personalcontainers.manager.monitoring.health.storage.BlockVolumeHealthCheck;
 
 /**
  * Reports the work that the reconciler cannot do and the facts that are unknown, unless an earlier
@@ -234,11 +238,11 @@ final class ReconciliationHealthCheck implements HealthCheck {
     Set<String> remedies = new LinkedHashSet<>();
     for (PlanResponse.Wait wait : waits.stream().limit(MAX_ITEMS).toList()) {
       messages.add(
-          capitalize(String.join(" ", wait.message().lines().map(String::strip).toList())) + ".");
+          FindingCollector.capitalize(
+                  String.join(" ", wait.message().lines().map(String::strip).toList()))
+              + ".");
       remedies.add(
-          wait.remedy()
-              .map(ReconciliationHealthCheck::capitalize)
-              .orElseGet(() -> defaultRemedy(wait)));
+          wait.remedy().map(FindingCollector::capitalize).orElseGet(() -> defaultRemedy(wait)));
     }
     if (waits.size() > MAX_ITEMS) {
       messages.add("The plan has %d more such items.".formatted(waits.size() - MAX_ITEMS));
@@ -291,9 +295,5 @@ final class ReconciliationHealthCheck implements HealthCheck {
           "The agent on %s cannot check its %s: %s.".formatted(node, part, reason),
           "Look for disk errors. Run on %s: journalctl --dmesg --priority=err".formatted(node));
     }
-  }
-
-  static String capitalize(String text) {
-    return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 }

@@ -16,8 +16,11 @@ import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.MachineHealth;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.ledger.Ledger;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.operation.OperationView;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
+import org.personalcontainers.manager.monitoring.health.check.VolumeState;
+import org.personalcontainers.manager.monitoring.health.storage.VolumeHealthCheck;
 import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
 
 /** Builds the status of volumes from the same measurements as the findings. */

@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.personalcontainers.core.api.ErrorCode;
 import org.personalcontainers.core.json.JsonCodec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.join.ClusterCaRecords;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.transport.enrollment.MetricsCertificate;

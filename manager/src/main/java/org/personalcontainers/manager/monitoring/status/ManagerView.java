@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.api.monitoring.ClusterStatus.ManagerState;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.state.ClusterAccess;
 import org.personalcontainers.manager.store.FollowerProgress;
 import org.personalcontainers.manager.store.RaftRole;

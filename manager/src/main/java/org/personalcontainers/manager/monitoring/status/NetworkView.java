@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.personalcontainers.core.api.cluster.NetworkList;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
+import org.personalcontainers.core.value.NetworkName;
 
 /** Builds the API representation of the networks. */
 public record NetworkView(PlanningInput input) {

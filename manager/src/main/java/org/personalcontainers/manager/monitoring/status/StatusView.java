@@ -13,7 +13,7 @@ import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.plan.PlanSubject;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.plan.StartOrder;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.operation.OperationView;
 import org.personalcontainers.manager.control.preview.PlanView;
 import org.personalcontainers.manager.control.state.ClusterAccess;

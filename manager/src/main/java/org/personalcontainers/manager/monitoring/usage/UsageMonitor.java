@@ -27,9 +27,9 @@ import org.personalcontainers.core.api.monitoring.ClusterUsage;
 import org.personalcontainers.core.api.monitoring.RecentUsage;
 import org.personalcontainers.core.compose.SwarmServiceName;
 import org.personalcontainers.core.process.PeriodicTask;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.status.UsageCounters;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.agents.AgentSource;
 
 /**

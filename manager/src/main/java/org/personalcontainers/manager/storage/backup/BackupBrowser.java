@@ -14,7 +14,7 @@ import org.personalcontainers.core.backup.BackupManifest;
 import org.personalcontainers.core.backup.RepositoryQuery;
 import org.personalcontainers.core.operation.BackupId;
 import org.personalcontainers.core.operation.SavedPart;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.transport.agent.AgentEndpoints;

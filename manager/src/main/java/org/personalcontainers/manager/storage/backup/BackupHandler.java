@@ -28,7 +28,7 @@ import org.personalcontainers.core.operation.BackupResult;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.SavedPart;
 import org.personalcontainers.core.operation.WorkloadTask;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.operation.OperationHandler;
 import org.personalcontainers.manager.control.operation.RunningOperation;
 import org.personalcontainers.manager.control.reconciler.ClusterState;

@@ -13,7 +13,7 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.operation.WorkloadTask.Backup;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * Decides which operation on the repository begins next. Short ones run in turn, because each needs

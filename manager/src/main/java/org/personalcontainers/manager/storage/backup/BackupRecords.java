@@ -21,7 +21,7 @@ import org.personalcontainers.core.operation.BackupAction;
 import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.spec.BackupSpec;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.state.ClusterAccess;

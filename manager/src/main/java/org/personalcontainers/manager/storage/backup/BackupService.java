@@ -26,7 +26,7 @@ import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.spec.BackupSpec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.operation.OperationView;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.personalcontainers.core.compose.VolumeLocation;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 import org.personalcontainers.manager.control.request.ApiContext;

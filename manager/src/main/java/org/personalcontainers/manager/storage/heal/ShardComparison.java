@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ShardChecksums;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Compares the copies of one shard while its volume is written. The bricks are not read at the same

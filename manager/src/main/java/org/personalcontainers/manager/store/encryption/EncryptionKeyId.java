@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.store.encryption;
 
 import java.util.regex.Pattern;
-import org.personalcontainers.core.spec.StringValue;
+import org.personalcontainers.core.value.StringValue;
 
 /** The id of an encryption key. The key cannot be derived from it. */
 public record EncryptionKeyId(String value) implements StringValue<EncryptionKeyId> {

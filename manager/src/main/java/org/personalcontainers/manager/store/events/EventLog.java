@@ -17,7 +17,7 @@ import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.monitoring.EventList;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * The events that one manager has: those stored in Raft, and the pending ones that {@link

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.spec.ClusterSpec;
 import org.personalcontainers.core.spec.StorageSpec;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Changes cluster.yml so that a local volume is replicated, and preserves the other lines. */
 public final class ReplicationYamlEditor {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.cert.ChallengeToken;
 import org.personalcontainers.core.cert.PrivateKeyPem;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * A certificate order. It is stored before the ACME server is contacted, so that the next leader

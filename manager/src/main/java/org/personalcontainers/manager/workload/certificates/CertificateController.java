@@ -14,7 +14,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.process.PeriodicTask;
 import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.store.DocumentStore;
 import org.personalcontainers.manager.store.RaftRole;

@@ -11,9 +11,9 @@ import org.personalcontainers.core.api.workload.CertificateList;
 import org.personalcontainers.core.api.workload.CertificateList.State;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.HostStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Builds the API representation of the certificates.

@@ -4,10 +4,10 @@ import org.personalcontainers.core.acme.SolverConfig;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.spec.DnsCredential;
 import org.personalcontainers.core.spec.DnsZone;
-import org.personalcontainers.core.spec.DomainName;
 import org.personalcontainers.core.spec.DynamicDnsSpec;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.IngressSpec.Challenge;
+import org.personalcontainers.core.value.DomainName;
 
 /** Selects the ACME challenge type for a name. */
 record ChallengeSelector(IngressSpec ingress, StoredDnsCredentials credentials) {

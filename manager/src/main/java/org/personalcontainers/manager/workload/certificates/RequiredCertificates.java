@@ -12,7 +12,7 @@ import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.compose.RenderedStack;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;

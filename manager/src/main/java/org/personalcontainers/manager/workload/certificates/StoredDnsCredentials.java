@@ -2,7 +2,7 @@ package org.personalcontainers.manager.workload.certificates;
 
 import java.util.Optional;
 import java.util.SortedMap;
-import org.personalcontainers.core.spec.SecretName;
+import org.personalcontainers.core.value.SecretName;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.StoredDocument;
 import org.personalcontainers.manager.store.secret.SecretRepository;

@@ -1,8 +1,8 @@
 package org.personalcontainers.manager.workload.check;
 
 import java.util.List;
-import org.personalcontainers.core.compose.SecretReferences;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.rendered.SecretReferences;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;

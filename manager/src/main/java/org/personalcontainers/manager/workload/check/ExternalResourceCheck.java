@@ -1,6 +1,6 @@
 package org.personalcontainers.manager.workload.check;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.personalcontainers.core.compose.ExternalResource;
 import org.personalcontainers.core.compose.ExternalResource.Kind;
-import org.personalcontainers.core.compose.yaml.ComposePrivileges;
+import org.personalcontainers.core.compose.privilege.ComposePrivileges;
 import org.personalcontainers.core.compose.yaml.ExternalReferences;
 import org.personalcontainers.core.compose.yaml.ExternalReferences.Reference;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.SpellingSuggester;
 import org.personalcontainers.core.spec.tree.FileProblem;
 import org.personalcontainers.core.spec.tree.ParseContext;
+import org.personalcontainers.core.value.SpellingSuggester;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.transport.agent.AgentEndpoints;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.api.ApiError;
-import org.personalcontainers.core.compose.IngressNetworks;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.ingress.IngressNetworks;
 import org.personalcontainers.core.compose.yaml.LoginLabels;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.IngressSpec;
 import org.personalcontainers.core.spec.InternalIngress;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.cert.TraefikHostNames;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.compose.HaproxyRouteParser;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.ingress.HaproxyRouteParser;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /** Checks a deployment against the ingress stack that the cluster runs. */

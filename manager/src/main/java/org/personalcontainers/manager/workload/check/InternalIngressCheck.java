@@ -10,7 +10,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 

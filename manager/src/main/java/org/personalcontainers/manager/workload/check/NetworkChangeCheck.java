@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 import org.personalcontainers.manager.workload.stack.StackStateLookup;
 

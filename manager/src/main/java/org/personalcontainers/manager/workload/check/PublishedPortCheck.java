@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServicePort;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 

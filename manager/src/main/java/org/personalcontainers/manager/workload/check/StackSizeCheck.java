@@ -2,8 +2,8 @@ package org.personalcontainers.manager.workload.check;
 
 import java.util.List;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
-import org.personalcontainers.core.compose.SecretReferences;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.rendered.SecretReferences;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackRevisionRetention;
 

@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.personalcontainers.core.compose.ComposeFile;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 

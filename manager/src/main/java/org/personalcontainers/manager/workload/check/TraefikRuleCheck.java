@@ -8,11 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.personalcontainers.core.compose.RenderedStack;
-import org.personalcontainers.core.compose.TraefikLabels;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.DomainName;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.DomainName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /**

@@ -12,7 +12,7 @@ import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.ServiceFieldDiff;
 import org.personalcontainers.core.operation.WorkloadTask;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.RequestContext;
 import org.personalcontainers.manager.store.history.LineDiff;

@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.SpecStackSettings;
-import org.personalcontainers.core.compose.VariableName;
+import org.personalcontainers.core.compose.variable.VariableName;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.spec.NetworkSpec;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.Subnet;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /**

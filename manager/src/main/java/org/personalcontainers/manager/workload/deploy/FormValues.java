@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.personalcontainers.core.compose.BasicAuthLogin;
 import org.personalcontainers.core.compose.StackSetting;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
+import org.personalcontainers.core.value.InvalidValueException;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.StackPasswords;
 

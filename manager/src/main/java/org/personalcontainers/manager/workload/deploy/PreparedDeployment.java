@@ -10,11 +10,11 @@ import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.app.AppComposeFile;
 import org.personalcontainers.core.app.AppSpec;
 import org.personalcontainers.core.compose.SpecStackSettings;
-import org.personalcontainers.core.compose.VariableName;
-import org.personalcontainers.core.compose.VariableValue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableName;
+import org.personalcontainers.core.compose.variable.VariableValue;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.compose.SpecStackSettings;
 import org.personalcontainers.core.compose.yaml.ImageVolumes;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;

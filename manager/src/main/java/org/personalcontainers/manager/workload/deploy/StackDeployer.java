@@ -11,7 +11,7 @@ import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.api.workload.DeploymentSummary;
 import org.personalcontainers.core.api.workload.MountStorage;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;

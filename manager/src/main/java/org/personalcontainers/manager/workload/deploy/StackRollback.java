@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import org.personalcontainers.core.api.ApiParameters;
 import org.personalcontainers.core.api.workload.DeployStackResult;
 import org.personalcontainers.core.compose.DesiredStack;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiContext;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.control.request.RequestContext;

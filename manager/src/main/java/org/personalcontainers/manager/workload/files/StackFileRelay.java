@@ -1,6 +1,6 @@
 package org.personalcontainers.manager.workload.files;
 
-import static org.personalcontainers.core.spec.InvalidValueException.quoted;
+import static org.personalcontainers.core.value.InvalidValueException.quoted;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import org.personalcontainers.core.api.workload.ImportMessages;
 import org.personalcontainers.core.compose.PendingImport;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.agents.AgentConnector;
 import org.personalcontainers.manager.control.planner.Planner;
 import org.personalcontainers.manager.control.reconciler.ClusterState;

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.personalcontainers.core.api.workload.StackList;
 import org.personalcontainers.core.api.workload.StackList.State;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.HealthGate.Cause;
 import org.personalcontainers.core.compose.HealthGate.Problem;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
 import org.personalcontainers.manager.workload.gate.HealthGateController.Timing;
 import org.personalcontainers.manager.workload.gate.IngressCheck.Health;
 

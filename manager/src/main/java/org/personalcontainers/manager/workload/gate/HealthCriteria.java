@@ -14,7 +14,7 @@ import org.personalcontainers.core.compose.HealthGate;
 import org.personalcontainers.core.compose.ServiceName;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.workload.stack.StackRepository;
 import org.personalcontainers.manager.workload.stack.StackRevision;
 

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.personalcontainers.core.compose.ComposeService;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServicePort;
-import org.personalcontainers.core.compose.TraefikLabels;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.compose.ingress.TraefikLabels;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * What a stack uses of the cluster's shared namespaces. Another stack that used the same could

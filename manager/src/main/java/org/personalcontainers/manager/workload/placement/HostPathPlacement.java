@@ -11,12 +11,12 @@ import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.NamedVolumes;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.DirectorySpace;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.SwarmNodeId;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.MountStorageView;
 

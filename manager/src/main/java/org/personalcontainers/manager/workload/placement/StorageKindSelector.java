@@ -18,10 +18,10 @@ import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.compose.yaml.VolumeMount.Definition;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 import org.personalcontainers.manager.workload.stack.VolumePins;
 

@@ -25,7 +25,7 @@ import org.personalcontainers.core.image.AutoUpdate;
 import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.image.UpdatePolicy;
 import org.personalcontainers.core.spec.MaintenanceSpec;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.control.reconciler.ReconcilePass;
 import org.personalcontainers.manager.control.request.ApiContext;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.personalcontainers.core.compose.LocalFilePath;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 
 /**
  * The files of one commit, by their path in the repository. Methods throw UncheckedIOException if

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.workload.SourceList;
 import org.personalcontainers.core.process.CommandRunner;
-import org.personalcontainers.core.spec.GitUrl;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.GitUrl;
+import org.personalcontainers.core.value.InvalidValueException;
 import org.personalcontainers.manager.workload.stack.SourceRecord;
 import org.personalcontainers.transport.disk.FileTrees;
 

@@ -11,17 +11,17 @@ import org.personalcontainers.core.api.workload.DeployStackRequest;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ComposeParseResult;
-import org.personalcontainers.core.compose.EnvParseResult;
-import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.RequiredFile;
-import org.personalcontainers.core.compose.VariableValues;
-import org.personalcontainers.core.compose.yaml.ComposeProject;
+import org.personalcontainers.core.compose.interpolation.EnvFileParser;
+import org.personalcontainers.core.compose.project.ComposeProject;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
+import org.personalcontainers.core.compose.variable.EnvParseResult;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.compose.yaml.DirectoryMounts;
-import org.personalcontainers.core.compose.yaml.EnvFileParser;
 import org.personalcontainers.core.compose.yaml.LocalBindRewriter;
-import org.personalcontainers.core.spec.InvalidValueException;
+import org.personalcontainers.core.value.InvalidValueException;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /**

@@ -1,6 +1,6 @@
 package org.personalcontainers.manager.workload.stack;
 
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * A revision that has passed the authorization in its final form. {@link StackRepository} stores no

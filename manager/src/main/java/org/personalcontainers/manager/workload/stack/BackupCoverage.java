@@ -10,19 +10,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.personalcontainers.core.api.storage.BackupStatus.NotCovered;
-import org.personalcontainers.core.compose.BackupLabels;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.DatabaseEngine;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.StorageKind;
+import org.personalcontainers.core.compose.database.BackupLabels;
+import org.personalcontainers.core.compose.database.DatabaseEngine;
 import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.ledger.VolumeRecord;
 import org.personalcontainers.core.operation.BackupPart;
 import org.personalcontainers.core.operation.DataLocation;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.reconciler.ClusterState;
 
 /**

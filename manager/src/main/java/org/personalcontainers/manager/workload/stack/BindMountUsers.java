@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import org.personalcontainers.core.compose.ComposeService;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.ServiceMount;
 import org.personalcontainers.core.compose.ServiceName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
-import org.personalcontainers.core.spec.HostPath;
+import org.personalcontainers.core.value.HostPath;
 
 /** Finds the services that keep files in certain directories of the nodes. */
 public final class BindMountUsers {

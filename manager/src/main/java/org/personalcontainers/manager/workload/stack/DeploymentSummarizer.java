@@ -14,9 +14,9 @@ import org.personalcontainers.core.compose.yaml.RenderedServices;
 import org.personalcontainers.core.plan.DeviceAndLanPlacement;
 import org.personalcontainers.core.plan.PlacementConstraints;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.BlockVolumeName;
 import org.personalcontainers.core.spec.ManagerSelection;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.StackName;
 
 /** Derives from a revision alone how its stack will be reached and protected. */
 public record DeploymentSummarizer(

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 
 /**
  * The revisions that stacks still run, or that swarm can roll back to, while the current revision

@@ -17,18 +17,18 @@ import org.personalcontainers.core.api.workload.DeployStackRequest.SourceType;
 import org.personalcontainers.core.compose.BindSourcePath;
 import org.personalcontainers.core.compose.ComposeFile;
 import org.personalcontainers.core.compose.ContentHash;
-import org.personalcontainers.core.compose.ContentHashedName;
-import org.personalcontainers.core.compose.RenderedStack;
 import org.personalcontainers.core.compose.StorageChoices;
-import org.personalcontainers.core.compose.SwarmConfigOrSecret;
+import org.personalcontainers.core.compose.rendered.ContentHashedName;
+import org.personalcontainers.core.compose.rendered.RenderedStack;
+import org.personalcontainers.core.compose.rendered.SwarmConfigOrSecret;
 import org.personalcontainers.core.compose.yaml.LocalBindRewriter;
 import org.personalcontainers.core.compose.yaml.LocalBindRewriter.Replacement;
 import org.personalcontainers.core.compose.yaml.VolumeMount;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.InvalidValueException;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.spec.VolumeSpec;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.InvalidValueException;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /**

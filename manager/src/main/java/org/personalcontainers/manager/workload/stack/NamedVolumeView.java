@@ -10,13 +10,13 @@ import org.personalcontainers.core.api.storage.VolumeList.NamedVolume;
 import org.personalcontainers.core.compose.StorageKind;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.BlockVolumeName;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.VolumeSpec;
 import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.status.Brick;
 import org.personalcontainers.core.status.DockerVolumes;
+import org.personalcontainers.core.value.BlockVolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.request.ApiContext;
 
 /** Lists the block volumes, the volumes that the nodes report, and those of unreachable nodes. */

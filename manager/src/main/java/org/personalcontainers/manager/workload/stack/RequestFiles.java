@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.personalcontainers.core.api.workload.DeployStackRequest;
-import org.personalcontainers.core.compose.GzipCodec;
 import org.personalcontainers.core.compose.LocalFilePath;
 import org.personalcontainers.core.compose.StackCatalogue;
+import org.personalcontainers.core.compose.rendered.GzipCodec;
 import org.personalcontainers.manager.control.request.ApiException;
 
 /**

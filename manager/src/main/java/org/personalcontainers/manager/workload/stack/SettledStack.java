@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.SortedCopies;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StackStatus;
+import org.personalcontainers.core.value.SortedCopies;
 
 /**
  * The services of a stack with no rollout in progress. During a rollout it is unknown which version

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.personalcontainers.core.api.cluster.BootstrapMessages;
 import org.personalcontainers.core.spec.JoinKey;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.reconciler.Stopwatch;
 import org.personalcontainers.transport.join.AddressedAdmission;

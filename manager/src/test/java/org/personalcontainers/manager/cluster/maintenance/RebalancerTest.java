@@ -13,8 +13,8 @@ import org.personalcontainers.core.image.ImageReference;
 import org.personalcontainers.core.operation.OperationTask;
 import org.personalcontainers.core.operation.WorkloadTask;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.TaskDistribution;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.state.FakeClusterAccess;
 
 class RebalancerTest {

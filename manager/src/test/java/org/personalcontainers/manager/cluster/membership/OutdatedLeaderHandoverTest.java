@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.membership.RaftMembershipController.MembershipSchedule;
 import org.personalcontainers.manager.cluster.membership.RaftMembershipController.OutdatedLeaderHandover;
 import org.personalcontainers.manager.control.preview.FreshNodes;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.peer.jgroups.PeerAddress;
 import org.personalcontainers.manager.cluster.peer.jgroups.PeerGroup;
 

@@ -26,7 +26,7 @@ import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.api.UserRole;
 import org.personalcontainers.core.ledger.ClusterId;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.cluster.peer.jgroups.JGroupsPeerGroup;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.json.ObserveResponse;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 
 /** An agent persists a fence before it reports it, so a lower fence means a rollback. */

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.plan.DeferredChange.Reason;
-import org.personalcontainers.core.spec.InterfaceName;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NetworkName;
 import org.personalcontainers.core.spec.NetworkSpec;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
+import org.personalcontainers.core.value.InterfaceName;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NetworkName;
+import org.personalcontainers.core.value.Subnet;
 import org.personalcontainers.manager.control.planner.MacvlanNodeEligibility.MacvlanParentCheck;
 import org.personalcontainers.manager.control.preview.MachineFixtures;
 

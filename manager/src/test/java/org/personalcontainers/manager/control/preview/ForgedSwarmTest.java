@@ -15,7 +15,6 @@ import org.personalcontainers.core.check.PlanValidator;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmId;
@@ -24,6 +23,7 @@ import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.status.SwarmStatus;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.planner.DesiredManagers;
 import org.personalcontainers.manager.control.planner.Planner;
 

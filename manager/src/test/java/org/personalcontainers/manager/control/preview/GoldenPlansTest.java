@@ -20,9 +20,9 @@ import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.NodeName;
 
 /**
  * Each folder contains a spec, a ledger, the desired stacks, each node's observation, and the

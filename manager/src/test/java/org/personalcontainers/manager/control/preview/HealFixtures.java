@@ -2,9 +2,9 @@ package org.personalcontainers.manager.control.preview;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.value.VolumeName;
 
 /** Copies volumes with another number of pending heals. */
 public final class HealFixtures {

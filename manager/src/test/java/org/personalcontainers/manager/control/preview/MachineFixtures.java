@@ -5,10 +5,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.personalcontainers.core.spec.IpAddress;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.NodeStatus;
+import org.personalcontainers.core.value.IpAddress;
 
 /** Creates machine statuses for tests in which only a few facts matter. */
 public final class MachineFixtures {

@@ -10,11 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.GlusterPool;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.status.SwarmRole;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.core.volume.PeerId;
 
 class PlanPreviewTest {

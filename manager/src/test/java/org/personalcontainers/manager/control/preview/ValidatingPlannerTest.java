@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.HostStep;
+import org.personalcontainers.core.value.NodeName;
 
 class ValidatingPlannerTest {
   private final PlanningInput input = FreshNodes.input(1);

@@ -13,7 +13,7 @@ import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.ledger.ClusterId;
 import org.personalcontainers.core.ledger.Ledger;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 
 /** Tests the JSON encoding of the cluster state. */

@@ -7,13 +7,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.ledger.LedgerEntry;
 import org.personalcontainers.core.ledger.SwarmRecord;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmNodeId;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.MemberStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 
 /** Tests a faulty planner that produces an invalid step in every pass. */
 class InvalidStepsTest {

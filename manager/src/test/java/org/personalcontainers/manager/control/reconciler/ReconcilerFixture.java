@@ -15,13 +15,13 @@ import org.personalcontainers.core.ledger.Ledger;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.Plan;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.WriteLedger;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.preview.FreshNodes;
 import org.personalcontainers.manager.store.DocumentWrite;
 

@@ -11,8 +11,6 @@ import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.SwarmId;
 import org.personalcontainers.core.status.SwarmRole;
 import org.personalcontainers.core.step.DaemonStep;
@@ -21,6 +19,8 @@ import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
 
 class RetryingStepTrackerTest {

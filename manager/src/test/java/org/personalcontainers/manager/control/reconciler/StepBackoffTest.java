@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.plan.DeferredChange;
 import org.personalcontainers.core.plan.Plan;
 import org.personalcontainers.core.plan.PlanSubject;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.Step;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.core.step.VolumeStep;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.VolumeId;
 
 class StepBackoffTest {

@@ -9,8 +9,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.agents.IngressClient;
 
 /** An ingress that works until a test says otherwise, and that records its requests. */

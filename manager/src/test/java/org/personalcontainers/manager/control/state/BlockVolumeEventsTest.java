@@ -13,8 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.value.NodeName;
 
 class BlockVolumeEventsTest {
   private final BlockVolumeFixture fixture = new BlockVolumeFixture();

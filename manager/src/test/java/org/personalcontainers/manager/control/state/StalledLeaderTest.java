@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.control.agents.FakeAgents;

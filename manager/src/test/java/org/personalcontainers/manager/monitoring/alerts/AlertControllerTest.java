@@ -21,7 +21,7 @@ import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.access.Caller;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.StackApiFixture;

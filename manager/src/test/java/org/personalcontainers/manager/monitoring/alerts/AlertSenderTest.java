@@ -38,7 +38,7 @@ import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.json.JsonCodec;
 import org.personalcontainers.core.process.ProcessCommandRunner;
 import org.personalcontainers.core.spec.AlertsSpec.Channel;
-import org.personalcontainers.core.spec.ClusterName;
+import org.personalcontainers.core.value.ClusterName;
 import org.personalcontainers.manager.api.ApiFixture;
 import org.personalcontainers.manager.api.StackApiFixture;
 import org.personalcontainers.manager.store.secret.SecretRepository;

@@ -6,9 +6,10 @@ import static org.personalcontainers.manager.monitoring.health.GoldenWording.ass
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.AlertUrl;
 import org.personalcontainers.core.spec.AlertsSpec;
+import org.personalcontainers.core.value.AlertUrl;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.monitoring.health.check.AlertFailure;
 import org.personalcontainers.manager.store.DocumentWrite;
 
 class AlertHealthCheckTest {

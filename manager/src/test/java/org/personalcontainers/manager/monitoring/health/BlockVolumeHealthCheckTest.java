@@ -19,6 +19,9 @@ import org.personalcontainers.core.status.BlockStatus;
 import org.personalcontainers.core.step.BlockStep;
 import org.personalcontainers.core.step.StepResult;
 import org.personalcontainers.manager.control.state.BlockVolumeFixture;
+import org.personalcontainers.manager.monitoring.health.check.FindingCollector;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
+import org.personalcontainers.manager.monitoring.health.storage.BlockVolumeHealthCheck;
 
 class BlockVolumeHealthCheckTest {
   private final BlockVolumeFixture fixture = new BlockVolumeFixture();

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.plan.BlockPlacement;
 import org.personalcontainers.core.plan.FailoverCheck;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.FailoverObstacle;
 import org.personalcontainers.core.status.FailoverObstacle.Cause;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.StandbyStatus;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.state.BlockVolumeFixture;
 
 /** The stack's two services use one block volume on pi2, and 500 MiB each. */

@@ -14,15 +14,16 @@ import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.node.AgentJob;
 import org.personalcontainers.core.node.Observation;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.Subnet;
 import org.personalcontainers.core.status.NodeStatus;
 import org.personalcontainers.core.step.DaemonStep;
 import org.personalcontainers.core.step.Fence;
 import org.personalcontainers.core.step.HostStep;
 import org.personalcontainers.core.step.NodeStep;
 import org.personalcontainers.core.step.StepResult;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.Subnet;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
 import org.personalcontainers.manager.monitoring.status.LeaderProblems.ManagerProblem;
 
 /** Tests the status and the findings for managers and steps that make no progress. */

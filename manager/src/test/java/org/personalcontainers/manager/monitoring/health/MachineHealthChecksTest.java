@@ -25,13 +25,14 @@ import org.personalcontainers.core.health.MachineHealth.RaspberryPi;
 import org.personalcontainers.core.health.MachineHealth.Space;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.VolumeName;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.MachineStatus;
 import org.personalcontainers.core.status.MachineStatus.ClockSync;
 import org.personalcontainers.core.status.MachineStatus.MemoryLimits;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.VolumeName;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
 
 /** All measurements are constructed. Sizes are in MiB. */
 class MachineHealthChecksTest {

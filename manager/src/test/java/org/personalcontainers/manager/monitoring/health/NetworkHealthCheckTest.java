@@ -20,10 +20,13 @@ import org.personalcontainers.core.health.NetworkHealth;
 import org.personalcontainers.core.health.NetworkHealth.Peer;
 import org.personalcontainers.core.health.NetworkHealth.Reachability;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.spec.IpAddress;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.IpAddress;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.state.BlockVolumeFixture;
+import org.personalcontainers.manager.monitoring.health.check.FindingCollector;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
+import org.personalcontainers.manager.monitoring.health.node.NetworkHealthCheck;
 
 class NetworkHealthCheckTest {
   private final HealthInputs inputs =

@@ -11,7 +11,7 @@ import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.operation.Operation;
 import org.personalcontainers.core.operation.Operations;
 import org.personalcontainers.core.operation.VolumeTask;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest.Proposal;
 
 class OperationHealthCheckTest {

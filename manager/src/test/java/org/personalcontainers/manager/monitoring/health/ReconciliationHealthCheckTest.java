@@ -21,6 +21,7 @@ import org.personalcontainers.core.health.HealthState;
 import org.personalcontainers.core.health.NodeHealth;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.manager.control.preview.HealFixtures;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
 
 class ReconciliationHealthCheckTest {
   @Test

@@ -23,6 +23,7 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.manager.api.StackApiFixture;
 import org.personalcontainers.manager.control.request.FakeIngressClient;
+import org.personalcontainers.manager.monitoring.health.check.RequestPathProber;
 import org.personalcontainers.manager.workload.gate.HealthGateController;
 import org.personalcontainers.transport.http.HttpProbe;
 

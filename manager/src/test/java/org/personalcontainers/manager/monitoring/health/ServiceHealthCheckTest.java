@@ -17,12 +17,12 @@ import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.Severity;
 import org.personalcontainers.core.spec.Availability;
-import org.personalcontainers.core.spec.HostPath;
 import org.personalcontainers.core.status.Fact;
 import org.personalcontainers.core.status.ServiceStatus;
 import org.personalcontainers.core.status.ServiceStatus.Exit;
 import org.personalcontainers.core.status.SwarmNode;
 import org.personalcontainers.core.status.TaskError;
+import org.personalcontainers.core.value.HostPath;
 import org.personalcontainers.manager.api.StackApiFixture;
 import org.personalcontainers.manager.workload.gate.HealthGateController;
 

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.health.Severity;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.StorageTlsStatus;
+import org.personalcontainers.core.value.NodeName;
 
 class StorageCertificateHealthCheckTest {
   private static List<Severity> findings(int daysLeft) {

@@ -24,10 +24,12 @@ import org.personalcontainers.core.health.StorageHealth.BrickHealth;
 import org.personalcontainers.core.health.StorageHealth.HealBacklog;
 import org.personalcontainers.core.health.StorageHealth.SplitBrain;
 import org.personalcontainers.core.ledger.LedgerEntry;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.VolumeName;
 import org.personalcontainers.core.volume.BrickLocation;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
+import org.personalcontainers.manager.monitoring.health.check.HealthInput;
+import org.personalcontainers.manager.monitoring.health.check.VolumeState;
 import org.personalcontainers.manager.monitoring.status.VolumeListBuilder;
 
 class VolumeHealthCheckTest {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.storage.VolumeStatusList;
 import org.personalcontainers.core.health.HealthReport;
 import org.personalcontainers.core.health.MachineHealth;
-import org.personalcontainers.core.spec.VolumeName;
+import org.personalcontainers.core.value.VolumeName;
 
 class VolumeStatusViewTest {
   private static final VolumeName DOCKER = new VolumeName("docker");

@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.personalcontainers.core.api.cluster.NodeDetails;
 import org.personalcontainers.core.api.storage.VolumeList;
 import org.personalcontainers.core.plan.PlanningInput;
-import org.personalcontainers.core.spec.HostPath;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.Fact;
+import org.personalcontainers.core.value.HostPath;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.api.ApiFixture;
 
 class VolumeListBuilderTest {

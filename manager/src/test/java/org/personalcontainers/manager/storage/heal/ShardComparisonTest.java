@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.status.ShardChecksums;
 import org.personalcontainers.core.status.ShardChecksums.State;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.storage.heal.ShardComparison.Verdict;
 
 class ShardComparisonTest {

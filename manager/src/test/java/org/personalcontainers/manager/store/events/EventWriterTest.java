@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.ClusterEvent;
 import org.personalcontainers.core.api.EventType;
 import org.personalcontainers.core.health.EventSubject;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.store.DocumentContent;
 import org.personalcontainers.manager.store.DocumentName;
 import org.personalcontainers.manager.store.DocumentStore;

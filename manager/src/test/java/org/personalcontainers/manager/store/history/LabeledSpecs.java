@@ -2,11 +2,11 @@ package org.personalcontainers.manager.store.history;
 
 import java.util.TreeMap;
 import org.personalcontainers.core.spec.ClusterSpec;
-import org.personalcontainers.core.spec.LabelName;
-import org.personalcontainers.core.spec.NodeName;
 import org.personalcontainers.core.spec.NodeSpec;
 import org.personalcontainers.core.spec.yaml.ClusterSpecResult;
 import org.personalcontainers.core.spec.yaml.ClusterYaml;
+import org.personalcontainers.core.value.LabelName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Builds specs with one extra node label. */
 public final class LabeledSpecs {

@@ -19,7 +19,7 @@ import org.personalcontainers.core.acme.AcmeResponse;
 import org.personalcontainers.core.cert.CertificateDomain;
 import org.personalcontainers.core.compose.ContentHash;
 import org.personalcontainers.core.spec.IngressSpec;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 
 /** Tests orders and certificates when the ACME server changes or the number of names grows. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.ComposeParseResult;
 import org.personalcontainers.core.compose.StackCatalogue;
-import org.personalcontainers.core.compose.VariableValues;
+import org.personalcontainers.core.compose.variable.VariableValues;
 import org.personalcontainers.core.compose.yaml.ComposeYaml;
 import org.personalcontainers.core.plan.PlanningInput;
 import org.personalcontainers.core.spec.ClusterSpec;

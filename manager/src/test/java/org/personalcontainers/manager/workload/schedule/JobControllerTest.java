@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.workload.JobList;
 import org.personalcontainers.core.compose.ServiceName;
-import org.personalcontainers.core.spec.CronSchedule;
-import org.personalcontainers.core.spec.Schedule;
-import org.personalcontainers.core.spec.StackName;
-import org.personalcontainers.core.spec.TimeZoneName;
+import org.personalcontainers.core.value.CronSchedule;
+import org.personalcontainers.core.value.Schedule;
+import org.personalcontainers.core.value.StackName;
+import org.personalcontainers.core.value.TimeZoneName;
 
 class JobControllerTest {
   private static final Instant DUE = Instant.parse("2026-07-01T01:00:00Z");

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.api.workload.SetSecretResult;
-import org.personalcontainers.core.spec.StackName;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.api.StackApiFixture;
 
 /** A revision that fails because of a secret's value stays a valid rollback target. */

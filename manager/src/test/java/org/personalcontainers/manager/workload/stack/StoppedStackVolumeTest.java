@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.personalcontainers.core.compose.DesiredStack;
 import org.personalcontainers.core.plan.BlockPlacement;
-import org.personalcontainers.core.spec.SortedCopies;
-import org.personalcontainers.core.spec.StackName;
 import org.personalcontainers.core.status.BlockStatus;
+import org.personalcontainers.core.value.SortedCopies;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.manager.control.state.BlockVolumeFixture;
 

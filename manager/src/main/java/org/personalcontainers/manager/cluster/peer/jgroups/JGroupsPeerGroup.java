@@ -33,8 +33,8 @@ import org.jgroups.View;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.ExtendedUUID;
-import org.personalcontainers.core.spec.NodeName;
-import org.personalcontainers.core.spec.SortedCopies;
+import org.personalcontainers.core.value.NodeName;
+import org.personalcontainers.core.value.SortedCopies;
 
 /** A peer group over a JGroups channel. */
 public final class JGroupsPeerGroup implements PeerGroup {

@@ -1,7 +1,7 @@
 package org.personalcontainers.manager.cluster.peer.jgroups;
 
 import java.util.SortedSet;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 
 /** Handles the messages and view changes of a peer group. */
 public interface PeerListener {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.personalcontainers.core.spec.NodeName;
+import org.personalcontainers.core.value.NodeName;
 import org.personalcontainers.manager.cluster.peer.jgroups.JGroupsPeerGroup.PeerFrame;
 import org.personalcontainers.manager.cluster.peer.jgroups.JGroupsPeerGroup.PendingPeerRequests;
 

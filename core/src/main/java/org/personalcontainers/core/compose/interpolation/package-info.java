@@ -1,0 +1,2 @@
+/** Reads .env files, and replaces the variables in a compose file. */
+package org.personalcontainers.core.compose.interpolation;

@@ -1,0 +1,2 @@
+/** The checks of a compose file that need nothing but the file. */
+package org.personalcontainers.core.compose.validation;

@@ -1,0 +1,2 @@
+/** The variables of a compose file, and their values. */
+package org.personalcontainers.core.compose.variable;

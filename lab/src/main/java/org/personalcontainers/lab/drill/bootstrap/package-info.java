@@ -1,0 +1,2 @@
+/** The drill that interrupts a bootstrap. */
+package org.personalcontainers.lab.drill.bootstrap;

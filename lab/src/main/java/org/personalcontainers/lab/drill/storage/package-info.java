@@ -1,0 +1,2 @@
+/** The drills of volumes and databases. */
+package org.personalcontainers.lab.drill.storage;

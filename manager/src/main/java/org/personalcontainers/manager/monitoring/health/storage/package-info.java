@@ -1,0 +1,2 @@
+/** The health checks of volumes, shares and backups. */
+package org.personalcontainers.manager.monitoring.health.storage;
