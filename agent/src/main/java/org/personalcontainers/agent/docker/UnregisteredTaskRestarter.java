@@ -123,10 +123,22 @@ public final class UnregisteredTaskRestarter {
               .formatted(service, MAX_RESTARTS));
     } else {
       log.accept("restarting " + service + ", because Docker has not added it to Swarm's DNS");
+      replace(id, service);
+    }
+  }
+
+  /**
+   * A worker can neither read the restart policy nor replace the task. It kills the container,
+   * because swarm would take a clean exit for a completed task, and nothing would report it.
+   */
+  private void replace(String id, String service) throws IOException {
+    if (api.get("/services/" + service) instanceof DockerApiResponse.Ok) {
       List<ContainerStopper.Container> task =
           containers.running().stream().filter(it -> it.id().equals(id)).toList();
       containers.stop(task);
       containers.resume(task);
+    } else {
+      api.post("/containers/" + id + "/kill", DockerApiClient.JSON.createObjectNode());
     }
   }
 }

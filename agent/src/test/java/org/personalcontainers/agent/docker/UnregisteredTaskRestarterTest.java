@@ -37,7 +37,10 @@ class UnregisteredTaskRestarterTest {
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     Path socket = directory.resolve("docker.sock");
-    daemon = new FakeDockerDaemon(socket).stub(NETWORK, 200, MISSING);
+    daemon =
+        new FakeDockerDaemon(socket)
+            .stub(NETWORK, 200, MISSING)
+            .stub("GET /services/app_db", 200, "{\"Spec\": {}}");
     restarter = new UnregisteredTaskRestarter(socket, () -> nanos, log::add);
     stubContainer("c1", LABELS);
   }
@@ -64,6 +67,14 @@ class UnregisteredTaskRestarterTest {
     daemon.stub(NETWORK, 200, network).stubOnce(NETWORK, 200, MISSING);
     runTwice();
     assertEquals(List.of(), changes());
+  }
+
+  @Test
+  void killsTaskOnWorkerSoThatItDoesNotCountAsCompleted() throws IOException {
+    daemon.stub(
+        "GET /services/app_db", 503, "{\"message\": \"This node is not a swarm manager.\"}");
+    runTwice();
+    assertEquals(List.of("POST /containers/c1/kill"), changes());
   }
 
   @Test
