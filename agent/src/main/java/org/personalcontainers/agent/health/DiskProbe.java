@@ -2,6 +2,7 @@ package org.personalcontainers.agent.health;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,8 +127,21 @@ final class DiskProbe {
         disk.system,
         disk.docker,
         disk.volumes,
-        disk.mount.isReadOnly(),
+        disk.mount.isReadOnly() || hasStopped(directory.toPath()),
         new Space(directory.getTotalSpace(), directory.getFreeSpace(), directory.getUsableSpace()),
         Optional.ofNullable(inodes.get(directory.getPath())));
+  }
+
+  /**
+   * On Linux 6.12 to 6.14, an ext4 that has stopped after an error keeps its mount options. It
+   * fails every read of an extended attribute, also of one that does not exist.
+   */
+  private static boolean hasStopped(Path directory) {
+    try {
+      Files.getAttribute(directory, "user:personal-containers");
+      return false;
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage()).contains("Input/output error");
+    }
   }
 }
