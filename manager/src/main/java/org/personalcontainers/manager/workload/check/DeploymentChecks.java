@@ -16,6 +16,7 @@ public final class DeploymentChecks {
           new OwnerCheck(),
           new ExternalResourceCheck(),
           new VolumeLocationCheck(),
+          new UnpinnedPathCheck(),
 
           // Ingress
           new CertificateEmailCheck(),
