@@ -65,60 +65,27 @@ final class AgentRoutes {
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(9);
 
   private final AgentComponents agent;
+  private final Path socket;
+  private final DockerEndpoints swarm;
+  private final AnonymousVolumeClient anonymous;
+  private final CommandRunner runner = new ProcessCommandRunner(List.of());
   private final String instanceId = UUID.randomUUID().toString();
   private final AptPackages packages = new AptPackages(new ProcessCommandRunner(List.of()));
 
   AgentRoutes(AgentComponents agent) {
     this.agent = agent;
+    this.socket = agent.paths.dockerSocket();
+    this.swarm = new DockerEndpoints(socket, agent.largeResponseLock);
+    this.anonymous = new AnonymousVolumeClient(socket, agent.paths.root());
   }
 
   AgentRouter router() {
     AgentAuthorizer authorizer =
         new AgentAuthorizer(new UnixGroups(agent.paths.groupFile()), agent.revokedKeys::keys);
-    Path socket = agent.paths.dockerSocket();
-    CommandRunner runner = new ProcessCommandRunner(List.of());
-    ExecEndpoint exec = new ExecEndpoint(socket);
-    DockerEndpoints swarm = new DockerEndpoints(socket, agent.largeResponseLock);
-    AnonymousVolumeClient anonymous = new AnonymousVolumeClient(socket, agent.paths.root());
-    FenceCheckFilter fenced = new FenceCheckFilter(agent.fenceStore);
     return new AgentRouter(authorizer)
-        .add(
-            Permission.OBSERVE,
-            AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
-            observationRoute(authorizer),
-            healthRoute(anonymous),
-            AgentRoute.of(AgentEndpoints.LIST_ANONYMOUS_VOLUMES, _ -> anonymous.list()),
-            agent.usage.route(),
-            new LogEndpoint(socket, agent.largeResponseLock).route(),
-            AgentRoute.of(AgentEndpoints.LIST_STACK_TASKS, swarm::stackTasks),
-            AgentRoute.of(AgentEndpoints.LIST_NODE_TASKS, swarm::nodeTasks),
-            AgentRoute.of(AgentEndpoints.GET_TASK_DISTRIBUTION, _ -> swarm.distribution()),
-            AgentRoute.of(AgentEndpoints.GET_UPDATES, _ -> packages.pending()),
-            AgentRoute.of(AgentEndpoints.LIST_RESOURCES, swarm::resources),
-            AgentRoute.of(AgentEndpoints.LIST_DOCKER_VOLUMES, swarm::volumes),
-            DirectorySpaceEndpoint.route(),
-            new DirectoryContentsEndpoint(agent.host).route(),
-            AgentRoute.of(AgentEndpoints.LIST_JOIN_REQUESTS, _ -> agent.joinService.joinRequests()))
-        .add(
-            Permission.EXECUTE,
-            new StepEndpoint(agent.jobs, agent.clock, STEP_TIMEOUT).route(),
-            AgentRoute.of(AgentEndpoints.GET_JOIN_TOKEN, this::joinToken),
-            new AgentRoute(AgentEndpoints.EXEC, exec::start),
-            AgentRoute.of(AgentEndpoints.SEND_EXEC_INPUT, exec::input),
-            AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
-            AgentRoute.of(AgentEndpoints.PULL_IMAGES, (_, request) -> pull(request)),
-            AgentRoute.of(AgentEndpoints.RENAME_ANONYMOUS_VOLUME, (_, it) -> anonymous.rename(it)),
-            AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
-            AgentRoute.of(AgentEndpoints.PROBE_INGRESS, swarm::probeIngress),
-            checkVipRoute(),
-            agent.uploads.route(),
-            AgentRoute.of(AgentEndpoints.ADVANCE_JOB, (_, request) -> swarm.advance(request)),
-            AgentRoute.of(
-                AgentEndpoints.GET_SUPPORT_FILES, _ -> new SupportFilesEndpoint(runner).collect()),
-            fenced.wrap(
-                new ManagerMembershipProxy(agent.manager, agent.paths.managerSocket()).route()),
-            fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> agent.manager.stop())))
-        .add(Permission.EXECUTE, brickRoutes(runner))
+        .add(Permission.OBSERVE, observeRoutes(authorizer))
+        .add(Permission.EXECUTE, executeRoutes())
+        .add(Permission.EXECUTE, brickRoutes())
         .add(Permission.EXECUTE, new RepositoryEndpoints().routes())
         .add(Permission.EXECUTE, new MountedFileEndpoints(runner, socket).routes())
         .add(
@@ -136,7 +103,7 @@ final class AgentRoutes {
                 AgentEndpoints.GET_METRICS,
                 new AgentMetrics(agent.recorder, agent.jobs, agent.poller)::handle),
             new DockerMetricsEndpoint(agent.paths.dockerMetricsSocket()).route())
-        .add(Permission.DIAGNOSE, diagnosticsRoute(runner))
+        .add(Permission.DIAGNOSE, diagnosticsRoute())
         .add(Permission.EXECUTE, LinkSpeedEndpoints.routes())
         .add(
             Permission.BOOTSTRAP,
@@ -152,8 +119,51 @@ final class AgentRoutes {
                 (_, admission) -> agent.joinService.local().admit(admission)));
   }
 
+  private AgentRoute[] observeRoutes(AgentAuthorizer authorizer) {
+    return new AgentRoute[] {
+      AgentRoute.of(AgentEndpoints.GET_NODE, _ -> agentInfo()),
+      observationRoute(authorizer),
+      healthRoute(),
+      AgentRoute.of(AgentEndpoints.LIST_ANONYMOUS_VOLUMES, _ -> anonymous.list()),
+      agent.usage.route(),
+      new LogEndpoint(socket, agent.largeResponseLock).route(),
+      AgentRoute.of(AgentEndpoints.LIST_STACK_TASKS, swarm::stackTasks),
+      AgentRoute.of(AgentEndpoints.LIST_NODE_TASKS, swarm::nodeTasks),
+      AgentRoute.of(AgentEndpoints.GET_TASK_DISTRIBUTION, _ -> swarm.distribution()),
+      AgentRoute.of(AgentEndpoints.GET_UPDATES, _ -> packages.pending()),
+      AgentRoute.of(AgentEndpoints.LIST_RESOURCES, swarm::resources),
+      AgentRoute.of(AgentEndpoints.LIST_DOCKER_VOLUMES, swarm::volumes),
+      DirectorySpaceEndpoint.route(),
+      new DirectoryContentsEndpoint(agent.host).route(),
+      AgentRoute.of(AgentEndpoints.LIST_JOIN_REQUESTS, _ -> agent.joinService.joinRequests())
+    };
+  }
+
+  private AgentRoute[] executeRoutes() {
+    ExecEndpoint exec = new ExecEndpoint(socket);
+    FenceCheckFilter fenced = new FenceCheckFilter(agent.fenceStore);
+    return new AgentRoute[] {
+      new StepEndpoint(agent.jobs, agent.clock, STEP_TIMEOUT).route(),
+      AgentRoute.of(AgentEndpoints.GET_JOIN_TOKEN, this::joinToken),
+      new AgentRoute(AgentEndpoints.EXEC, exec::start),
+      AgentRoute.of(AgentEndpoints.SEND_EXEC_INPUT, exec::input),
+      AgentRoute.of(AgentEndpoints.QUERY_REGISTRY, (_, request) -> registry(request)),
+      AgentRoute.of(AgentEndpoints.PULL_IMAGES, (_, request) -> pull(request)),
+      AgentRoute.of(AgentEndpoints.RENAME_ANONYMOUS_VOLUME, (_, it) -> anonymous.rename(it)),
+      AgentRoute.of(AgentEndpoints.PROBE_INTERNAL_INGRESS, swarm::probeInternalIngress),
+      AgentRoute.of(AgentEndpoints.PROBE_INGRESS, swarm::probeIngress),
+      checkVipRoute(),
+      agent.uploads.route(),
+      AgentRoute.of(AgentEndpoints.ADVANCE_JOB, (_, request) -> swarm.advance(request)),
+      AgentRoute.of(
+          AgentEndpoints.GET_SUPPORT_FILES, _ -> new SupportFilesEndpoint(runner).collect()),
+      fenced.wrap(new ManagerMembershipProxy(agent.manager, agent.paths.managerSocket()).route()),
+      fenced.wrap(AgentRoute.of(AgentEndpoints.STOP_MANAGER, _ -> agent.manager.stop()))
+    };
+  }
+
   /** Each probe returns within a second, and does slow work in the background. */
-  private AgentRoute healthRoute(AnonymousVolumeClient anonymous) {
+  private AgentRoute healthRoute() {
     MachineProbe machine =
         new MachineProbe(
             agent.paths.root(),
@@ -196,7 +206,7 @@ final class AgentRoutes {
         .route();
   }
 
-  private AgentRoute[] brickRoutes(CommandRunner runner) {
+  private AgentRoute[] brickRoutes() {
     return new AgentRoute[] {
       AgentRoute.of(
           AgentEndpoints.READ_BRICK_FILES,
@@ -219,7 +229,7 @@ final class AgentRoutes {
         volume);
   }
 
-  private AgentRoute diagnosticsRoute(CommandRunner runner) {
+  private AgentRoute diagnosticsRoute() {
     DiagnosticsEndpoint.Sources sources =
         new DiagnosticsEndpoint.Sources(
             this::currentStatus,
