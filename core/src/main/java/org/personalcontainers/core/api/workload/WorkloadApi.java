@@ -122,7 +122,7 @@ public final class WorkloadApi {
       declare(
               "POST",
               "/v1/exec/{session}",
-              "Send standard input or a new terminal size to a running exec session. Send it to the"
+              "Send standard input or a new terminal size to a running exec session; send it to the"
                   + " manager that streams the output, with the same credentials. If the result says"
                   + " that the input was not accepted, send it again. The session ends if it gets no"
                   + " request for two minutes")
