@@ -31,23 +31,23 @@ sha256() {
 
 download_node() {
     case $(uname -sm) in
-        "Linux x86_64") platform=linux-x64 sum=1866b4e5a0116e006cdffd40c32980429760613406df18fa5e8900efd0a662cd ;;
-        "Linux aarch64") platform=linux-arm64 sum=445cbe20f8dd106dabd470c81bcb0f7758684dac81dc2b68dffcb8af6de927b5 ;;
-        "Darwin x86_64") platform=darwin-x64 sum=e03baed9ebdf74d98987bff133984d3546458ace517fe6669c6e995ff0c61a32 ;;
-        "Darwin arm64") platform=darwin-arm64 sum=61736b6519adcc3142aba5a7cffe0763cd750f96b58a27ea4c95f109d9fe6515 ;;
+        "Linux x86_64") platform=linux-x64 sum=382e7f8a496c242fcfa2063d23d7904cb5b0629a6cb059e26548f047511e41ae ;;
+        "Linux aarch64") platform=linux-arm64 sum=47740c479c839dec174bfffccda8207540211c4d33031759fa168472f2fa6420 ;;
+        "Darwin x86_64") platform=darwin-x64 sum=ebe87985d5839d0a8e44eadaab59b7beb8c06e5f76edd492c3f00c4859311fc9 ;;
+        "Darwin arm64") platform=darwin-arm64 sum=6c0bb15defe2f5ce840456c1fbb47a9e53a5783ae6a6da0014b73bb81f0d2d20 ;;
         *) fail "the web UI needs Node.js, and there is no download for $(uname -sm)" "$install_hint" ;;
     esac
     command -v curl > /dev/null || fail "cannot download Node.js without curl" "install curl, or $install_hint"
-    url=$mirror/$version/node-$version-$platform.tar.gz
+    url=$mirror/$version/node-$version-$platform.tar.xz
     echo "Downloading $url" >&2
     mkdir -p target
     work=$(mktemp -d target/download.XXXXXX)
     trap 'rm -rf "$work"' EXIT
-    curl -fsSL --retry 2 --connect-timeout 20 -o "$work/node.tar.gz" "$url" ||
+    curl -fsSL --retry 2 --connect-timeout 20 -o "$work/node.tar.xz" "$url" ||
         fail "cannot download Node.js from $url" "$install_hint, or set NODEJS_ORG_MIRROR"
-    [ "$(sha256 < "$work/node.tar.gz")" = "$sum" ] ||
+    [ "$(sha256 < "$work/node.tar.xz")" = "$sum" ] ||
         fail "$url does not have the SHA-256 checksum $sum" "$install_hint, or set NODEJS_ORG_MIRROR"
-    tar -xzof "$work/node.tar.gz" -C "$work"
+    tar -xJof "$work/node.tar.xz" -C "$work" || fail "cannot unpack Node.js" "on Debian, install xz-utils; or $install_hint"
     mv "$work/node-$version-$platform" "$pinned"
     rm -r "$work"
 }

@@ -72,7 +72,7 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git libatomic1 maven openjdk-25-jdk-headless procps python3
+          apt-get install -y --no-install-recommends ca-certificates curl git libatomic1 maven openjdk-25-jdk-headless procps python3 xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
