@@ -353,7 +353,7 @@ public record SpecStackDeployer(
               .checkRevision(name, revision);
       DeploymentInput input =
           DeploymentInput.of(
-              planningInput.apply(state), repository, name, revision, retention.inUse());
+              stacks, planningInput.apply(state), repository, name, revision, retention.inUse());
       DeploymentChecks.checkRevision(input);
       DesiredStack.Running desired =
           StackStateLookup.desired(name, input.resolved(), existing)

@@ -74,7 +74,7 @@ public record BackupSetupService(ApiContext context) {
           access.repository(), Optional.empty(), new TreeMap<>(), Optional.empty());
     }
     if (old.isEmpty() && given.password().isEmpty()) {
-      // Otherwise a failure could leave a repository whose password nobody has.
+      // Otherwise a failure could leave a repository whose password is lost.
       context.write(BackupRecords.of(context).write(access));
     }
     create(access);
@@ -142,7 +142,7 @@ public record BackupSetupService(ApiContext context) {
     }
   }
 
-  /** Six groups of five characters have 148 bits, and are easy to type from paper. */
+  /** Six groups of five characters have 148 bits, and are easy to type. */
   private static String newPassword() {
     return Stream.generate(() ->
             RANDOM
@@ -274,7 +274,7 @@ public record BackupSetupService(ApiContext context) {
         access.key().map(BackupKey::value));
   }
 
-  /** Both passwords work until the new one is stored, so an interruption locks nobody out. */
+  /** Both passwords work until the new one is stored, so an interruption does no harm. */
   public BackupMessages.Credentials changePassword(RequestContext request)
       throws InterruptedException {
     context.lastPass();

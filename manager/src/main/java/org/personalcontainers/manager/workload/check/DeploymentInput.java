@@ -21,12 +21,15 @@ import org.personalcontainers.manager.workload.stack.StackStateLookup;
 /**
  * A revision that is about to run, and the cluster that it is checked against.
  *
- * @param cluster the spec, the desired stacks and the last observations
+ * @param stacks the desired stacks. A stack that an operation has stopped counts as running here,
+ *     because it starts again without a check
+ * @param cluster the spec and the last observations
  * @param resolved the revision, rendered with the current values of its secrets
  * @param inUse the revisions of this stack that are running now
  * @param others all other stacks whose desired state is running
  */
 public record DeploymentInput(
+    SortedMap<StackName, DesiredStack> stacks,
     PlanningInput cluster,
     StackRepository repository,
     StackName name,
@@ -39,11 +42,12 @@ public record DeploymentInput(
       ApiContext context, StackRepository repository, StackName name, StackRevision revision) {
     ClusterState state = context.state();
     List<StackRevision> inUse = StackRevisionRetention.of(context, state, name).inUse();
-    return of(context.planningInput(state), repository, name, revision, inUse);
+    return of(state.stacks(), context.planningInput(state), repository, name, revision, inUse);
   }
 
   /** Throws if a secret of the revision is missing. */
   public static DeploymentInput of(
+      SortedMap<StackName, DesiredStack> stacks,
       PlanningInput cluster,
       StackRepository repository,
       StackName name,
@@ -51,15 +55,14 @@ public record DeploymentInput(
       List<StackRevision> inUse) {
     repository.requireSecrets(revision);
     SortedMap<StackName, RenderedStack> others = new TreeMap<>();
-    cluster
-        .stacks()
-        .forEach((other, desired) -> {
-          if (!other.equals(name) && desired instanceof DesiredStack.Running run) {
-            repository.rendered(other, run.content()).ifPresent(stack -> others.put(other, stack));
-          }
-        });
+    stacks.forEach((other, desired) -> {
+      if (!other.equals(name) && desired instanceof DesiredStack.Running run) {
+        repository.rendered(other, run.content()).ifPresent(stack -> others.put(other, stack));
+      }
+    });
     SecretReferences.Resolved resolved = repository.resolveSecrets(name, revision).orElseThrow();
-    return new DeploymentInput(cluster, repository, name, revision, resolved, inUse, others);
+    return new DeploymentInput(
+        stacks, cluster, repository, name, revision, resolved, inUse, others);
   }
 
   ClusterSpec spec() {
@@ -73,7 +76,7 @@ public record DeploymentInput(
 
   /** Returns the revision that this one replaces. */
   Optional<StackRevision> current() {
-    return Optional.ofNullable(cluster.stacks().get(name))
+    return Optional.ofNullable(stacks.get(name))
         .flatMap(StackStateLookup::content)
         .flatMap(content -> repository.current(name, content));
   }

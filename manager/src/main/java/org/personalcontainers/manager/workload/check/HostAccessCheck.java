@@ -63,7 +63,7 @@ final class HostAccessCheck implements DeploymentCheck {
             usersIn(services, address)
                 .filter(other -> !other.equals(service))
                 .map(other -> "service " + other),
-            input.cluster().stacks().keySet().stream()
+            input.stacks().keySet().stream()
                 .filter(other ->
                     !other.equals(input.name())
                         && usersIn(placement.desired(other), address).findAny().isPresent())
@@ -163,7 +163,7 @@ final class HostAccessCheck implements DeploymentCheck {
   private static boolean mayBeOwn(
       DeploymentInput input, DeviceAndLanPlacement placement, IpAddress address) {
     return usersIn(placement.desired(input.name()), address).findAny().isPresent()
-        || (input.cluster().stacks().get(input.name()) instanceof DesiredStack.Running
+        || (input.stacks().get(input.name()) instanceof DesiredStack.Running
             && placement
                 .macvlanOf(address)
                 .filter(it -> it.addresses().containsValue(address))

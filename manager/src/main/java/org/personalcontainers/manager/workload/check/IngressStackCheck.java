@@ -45,8 +45,7 @@ final class IngressStackCheck implements DeploymentCheck {
   private static Optional<String> missingIngress(DeploymentInput input, SubmittedFile file) {
     boolean hasIngress =
         StackCatalogue.INGRESS_STACKS.contains(input.name())
-            || StackCatalogue.INGRESS_STACKS.stream()
-                .anyMatch(input.cluster().stacks()::containsKey);
+            || StackCatalogue.INGRESS_STACKS.stream().anyMatch(input.stacks()::containsKey);
     return TraefikHostNames.of(file.compose()).stream()
         .findFirst()
         .filter(_ -> !hasIngress)
@@ -60,8 +59,7 @@ final class IngressStackCheck implements DeploymentCheck {
     SortedMap<StackName, RenderedStack> stacks = new TreeMap<>();
     if (input.name().equals(StackCatalogue.HAPROXY_STACK)) {
       stacks.putAll(input.others());
-    } else if (input.cluster().stacks().get(StackCatalogue.HAPROXY_STACK)
-        instanceof DesiredStack.Running) {
+    } else if (input.stacks().get(StackCatalogue.HAPROXY_STACK) instanceof DesiredStack.Running) {
       stacks.put(input.name(), input.revision().stack());
     }
     List<String> warnings = new ArrayList<>();

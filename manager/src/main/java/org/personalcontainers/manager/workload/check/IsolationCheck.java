@@ -51,9 +51,7 @@ final class IsolationCheck implements DeploymentCheck {
           "the stack is not isolated: --network or its label prometheus.io/scrape puts it on the shared network proxy_traefik");
     }
     int number = NetworkAttachments.poolNumber(stack, next.stack()).orElse(0);
-    if (IngressNetworks.attached(input.cluster().stacks())
-        .filter(size -> size < number)
-        .isPresent()) {
+    if (IngressNetworks.attached(input.stacks()).filter(size -> size < number).isPresent()) {
       warnings.add(
           "the ingress has no free network for this stack, so it first restarts with more networks; each node in turn serves no requests during its restart");
     }

@@ -81,7 +81,7 @@ public final class LoginCheck implements DeploymentCheck {
               "--auth cluster protects nothing, because the stack has no route; add one with --domain")
           : List.of();
     }
-    Optional<ApiError> obstacle = obstacle(input.spec(), input.cluster().stacks());
+    Optional<ApiError> obstacle = obstacle(input.spec(), input.stacks());
     if (obstacle.isPresent()) {
       throw new ApiException(obstacle.get());
     }

@@ -22,7 +22,7 @@ import org.personalcontainers.manager.workload.stack.VolumePins;
 public final class VolumeLocationCheck implements DeploymentCheck {
   @Override
   public List<String> checkRevision(DeploymentInput input) {
-    validate(input.cluster().stacks(), input.repository(), input.name(), input.resolved().stack());
+    validate(input.stacks(), input.repository(), input.name(), input.resolved().stack());
     return List.of();
   }
 

@@ -57,7 +57,7 @@ public record BackupBeforeUpdate(ApiContext context, StackName name) {
             .orElseThrow(new StackStateLookup(context, name)::notFound));
   }
 
-  /** Records an event, because nobody reads the warnings of an automatic update. */
+  /** Records an event, because no user reads the warnings of an automatic update. */
   public String reportSkipped(String cause, RequestContext apiRequest) {
     String message = "stack %s was updated without a backup, because %s".formatted(name, cause);
     context.recordEvent(

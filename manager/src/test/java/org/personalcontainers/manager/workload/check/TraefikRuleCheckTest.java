@@ -3,15 +3,22 @@ package org.personalcontainers.manager.workload.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.api.ApiError;
 import org.personalcontainers.core.json.JsonCodec;
+import org.personalcontainers.core.operation.BackupAction;
+import org.personalcontainers.core.operation.BackupProgress;
+import org.personalcontainers.core.operation.WorkloadTask;
+import org.personalcontainers.core.value.StackName;
 import org.personalcontainers.manager.api.StackApiFixture;
+import org.personalcontainers.manager.control.reconciler.StateChangeRequest;
 import org.personalcontainers.transport.http.ServerResponse;
 
 /** Two stacks with different router names use the same routing rule. */
@@ -32,19 +39,41 @@ class TraefikRuleCheckTest {
    */
   private ServerResponse deploy(String name, String rule, String extraLabel)
       throws InterruptedException {
-    String text =
-        """
-        services:
-          web:
-            image: %1$s:1
-            deploy:
-              labels:
-                traefik.enable: "true"
-                traefik.http.routers.%1$s.rule: "%2$s"
-                traefik.http.routers.%1$s.%3$s
-        """
-            .formatted(name, rule, extraLabel.isEmpty() ? "tls: \"true\"" : extraLabel);
-    return fixture.deploy(name, text, Map.of());
+    return fixture.deploy(name, file(name, rule, extraLabel), Map.of());
+  }
+
+  private static String file(String name, String rule, String extraLabel) {
+    return """
+    services:
+      web:
+        image: %1$s:1
+        deploy:
+          labels:
+            traefik.enable: "true"
+            traefik.http.routers.%1$s.rule: "%2$s"
+            traefik.http.routers.%1$s.%3$s
+    """
+        .formatted(name, rule, extraLabel.isEmpty() ? "tls: \"true\"" : extraLabel);
+  }
+
+  @Test
+  void rejectsRuleOfStackThatBackupHasStopped() throws InterruptedException {
+    var action =
+        new BackupAction.BackUp(
+            Optional.of(new StackName("nginx")), BackupAction.Reason.MANUAL, Optional.empty());
+    var stopping =
+        new BackupProgress(
+            Instant.EPOCH, true, List.of(), List.of(), List.of(), Optional.empty(), List.of());
+    fixture
+        .cluster()
+        .change(state ->
+            new StateChangeRequest.Proposal.Accepted(
+                state.withStarted(
+                    new WorkloadTask.Backup(action, Optional.of(stopping)),
+                    "anna",
+                    Instant.EPOCH)));
+
+    assertEquals(422, fixture.submit("other", file("other", BLOG, ""), Map.of()).status());
   }
 
   private void assertAccepted(String name, String rule, String extraLabel)
