@@ -25,6 +25,10 @@ class UnpinnedPathCheckTest {
   @Test
   void warnsAboutWritablePathWithSpace() throws InterruptedException {
     assertEquals(1, warnings("/srv/my photos:/data", ""));
+    assertEquals(
+        1,
+        warnings(
+            "/srv/my photos:/data", "deploy: {placement: {constraints: [node.role == manager]}}"));
   }
 
   @Test
