@@ -20,7 +20,7 @@ import org.personalcontainers.lab.real.RealNode;
  * has these from an earlier run keeps them.
  */
 public final class Household {
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
   private static final String SUMS = "/root/photos.md5";
   private static final int REQUESTS_PER_WRITE = 4;
 
