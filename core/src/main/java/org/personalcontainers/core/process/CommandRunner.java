@@ -33,7 +33,7 @@ public interface CommandRunner {
       };
     }
 
-    /** Returns the standard output, or throws the error output of a script that explains itself. */
+    /** Returns the standard output, or throws with only the error output as the message. */
     default String orThrow() throws IOException {
       return output().orElseThrow(() -> new IOException(error().orElseThrow().replace('\n', ' ')));
     }

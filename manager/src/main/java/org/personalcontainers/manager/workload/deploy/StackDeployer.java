@@ -95,7 +95,7 @@ public record StackDeployer(ApiContext context, StackName name) {
     return store(plan, files, apiRequest);
   }
 
-  /** Then completes the details of the images, because that contacts their registries. */
+  /** Looks up the images only after the authorization, because that contacts registries. */
   private DeploymentInput authorize(StackRevision revision, RequestContext apiRequest) {
     StackRevision marked = new RevisionBuilder(context, name, apiRequest).withMarkers(revision);
     StackAuthorizer.of(context, apiRequest).checkRevision(name, marked);
