@@ -798,16 +798,15 @@
                       </mapper>
                     </data>
                     <data>
-                      <src>${project.basedir}/src/heal-fix/checked-heal.c</src>
-                      <dst>/usr/share/personal-containers/heal-fix/checked-heal.c</dst>
-                      <type>file</type>
+                      <src>${project.basedir}/src/heal-fix</src>
+                      <type>directory</type>
+                      <includes>*.c</includes>
                       <missingSrc>ignore</missingSrc>
-                    </data>
-                    <data>
-                      <src>${project.basedir}/src/heal-fix/sync-marks.c</src>
-                      <dst>/usr/share/personal-containers/heal-fix/sync-marks.c</dst>
-                      <type>file</type>
-                      <missingSrc>ignore</missingSrc>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/personal-containers/heal-fix</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
                     </data>
                     <data>
                       <src>${deb}/files/changelog.gz</src>

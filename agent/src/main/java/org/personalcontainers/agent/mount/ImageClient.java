@@ -55,7 +55,7 @@ public record ImageClient(NodeFileSystem files, CommandRunner runner, BlockVolum
             "--quiet",
             "--collect",
             "--no-ask-password",
-            "--type=glusterfs",
+            "--type=" + MountTable.GLUSTER,
             "--options=" + OPTIONS + servers.backupOption(),
             "--property=After=" + escaped(storeUnit),
             "--property=Before=docker.service " + escaped(MountUnit.name(volume.mountPoint())),

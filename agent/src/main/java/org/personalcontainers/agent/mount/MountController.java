@@ -168,7 +168,11 @@ public final class MountController {
 
   private void write(Map<String, String> texts) throws IOException {
     for (Map.Entry<String, String> file : texts.entrySet()) {
-      files.write(file.getKey(), file.getValue());
+      if (file.getKey().equals(MountHelper.PATH)) {
+        files.writeExecutable(file.getKey(), file.getValue());
+      } else {
+        files.write(file.getKey(), file.getValue());
+      }
     }
   }
 

@@ -147,6 +147,7 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
   Map<String, String> files(Optional<HostsFile.Entry> self) {
     Map<String, String> files = new LinkedHashMap<>();
     if (source instanceof MountStatus.Source.Volume) {
+      files.put(MountHelper.PATH, MountHelper.TEXT);
       files.put(READY_SCRIPT, READY_SCRIPT_TEXT);
       files.put(SystemdClient.UNIT_DIRECTORY + READY_UNIT, READY_UNIT_TEXT);
     }
@@ -212,7 +213,7 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
     [Mount]
     What=%4$s
     Where=%2$s
-    Type=glusterfs
+    Type=%6$s
     Options=_netdev,nosuid,nodev%5$s
     TimeoutSec=60
     """
@@ -221,7 +222,8 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
             unitValue(mountPoint),
             READY_UNIT_PREFIX,
             hosts.source(volume),
-            hosts.backupOption());
+            hosts.backupOption(),
+            MountTable.GLUSTER);
   }
 
   /** The condition stops systemd from creating a missing source directory on the wrong disk. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,6 +74,16 @@ class MountUnitRefreshTest {
     startAgent();
     assertEquals(Optional.of(UNIT.dockerDropInText()), files.read(DROP_IN));
     assertEquals(List.of("systemctl daemon-reload"), commands);
+  }
+
+  @Test
+  void installsMountHelperForUnitOfEarlierVersion() throws IOException {
+    String unit = SystemdClient.UNIT_DIRECTORY + UNIT.name();
+    files.write(unit, UNIT.text(Optional.empty()).replace("Type=fuse.", "Type="));
+    files.remove(MountHelper.PATH);
+    startAgent();
+    assertTrue(files.read(unit).orElseThrow().contains("\nType=fuse.glusterfs\n"));
+    assertTrue(Files.isExecutable(files.resolve("/usr/sbin/mount.fuse.glusterfs")));
   }
 
   @Test

@@ -5,7 +5,7 @@ import org.personalcontainers.lab.real.RealNode;
 /** Inspects the heal fix of a node, without the agent. */
 public record InstalledHealFix(RealNode node) {
   private static final String TRANSLATORS =
-      "grep -o 'xlator/cluster/[a-z-]*' /proc/$(pgrep -f '^/usr.*name glustershd')/maps | uniq";
+      "grep -o 'xlator/cluster/[a-z-]*' /proc/$(pgrep -nf '%s')/maps | uniq";
 
   /** Returns whether a translator was built, and glusterd will select it. */
   public boolean isBuilt() {
@@ -18,6 +18,16 @@ public record InstalledHealFix(RealNode node) {
 
   /** Returns whether the running self-heal daemon has only the fixed translator. */
   public boolean isLoaded() {
-    return node.run("sh", "-c", TRANSLATORS).text().matches(".*/replicate-heal-fix-[a-f]*");
+    return isLoadedBy("^/usr.*name glustershd");
+  }
+
+  public boolean isLoadedByMount(String mountPoint) {
+    return isLoadedBy("^/usr/sbin/glusterfs .* " + mountPoint + "$");
+  }
+
+  private boolean isLoadedBy(String commandLine) {
+    return node.run("sh", "-c", TRANSLATORS.formatted(commandLine))
+        .text()
+        .matches(".*/replicate-heal-fix-[a-f]*");
   }
 }

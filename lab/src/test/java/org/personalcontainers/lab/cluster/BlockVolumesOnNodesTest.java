@@ -217,6 +217,7 @@ class BlockVolumesOnNodesTest {
   @Test
   @Order(8)
   void recoversAfterGlusterClientIsKilled() {
+    assertTrue(new InstalledHealFix(holder).isLoadedByMount(BlockVolumeName.CLIENT_ROOT + "/.*"));
     holder.output("pkill", "-KILL", "-f", BlockStoreProbe.CLIENT_PROCESS);
 
     databases.awaitRestart(writer);

@@ -2,7 +2,7 @@ package org.personalcontainers.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -18,11 +18,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.personalcontainers.core.api.monitoring.ClusterStatus;
 import org.personalcontainers.core.health.EventSubject;
 import org.personalcontainers.core.health.Finding;
 import org.personalcontainers.core.health.FindingCode;
 import org.personalcontainers.core.status.GlusterVolume;
+import org.personalcontainers.core.value.BlockVolumeName;
 import org.personalcontainers.lab.catalogue.CatalogueCluster;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.DebianMirrorProxy;
@@ -30,7 +32,7 @@ import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
 import org.personalcontainers.lab.real.RealNodes;
 
-/** The heal fix of ADR 92: its effect, and its state across updates of GlusterFS on pi2. */
+/** The heal fix of ADR 92 and 97: its effect, and its state across updates of GlusterFS on pi2. */
 @RealNodes(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -75,6 +77,29 @@ class HealFixOnNodesTest {
     assertEquals(List.of("pi1", "pi3"), new HealRace(lab, volume).run(mode));
   }
 
+  @ParameterizedTest
+  @Order(1)
+  @ValueSource(strings = {"docker", "blocks"})
+  void keepsLastCurrentCopyIfItsSyncFails(String volume) {
+    assertFalse(new SyncRace(lab, volume).run("fuse.glusterfs"));
+  }
+
+  /** If this fails with a later version of GlusterFS, mounts may no longer need the fix. */
+  @ParameterizedTest
+  @Order(1)
+  @ValueSource(strings = {"docker", "blocks"})
+  void stockMountEndsInSplitBrain(String volume) {
+    assertTrue(new SyncRace(lab, volume).run("glusterfs"));
+  }
+
+  @Test
+  @Order(2)
+  void mountsLoadTheFix() {
+    for (String mount : List.of("/opt/docker", BlockVolumeName.STORE_MOUNT.value())) {
+      assertTrue(new InstalledHealFix(pi2).isLoadedByMount(mount), mount);
+    }
+  }
+
   /** Every data heal of a mount depends on this setting of its translator. */
   @Test
   @Order(2)
@@ -102,13 +127,15 @@ class HealFixOnNodesTest {
   @Test
   @Order(3)
   void commandLoadsTheFixInsteadOfTheStockTranslator() {
-    String loaded = "sha256sum < $(glusterfs --print-xlatordir)/cluster/replicate.so";
-    String fixed =
-        pi2.shell("cat /usr/lib/*/glusterfs/*/xlator/cluster/replicate-heal-fix-* | sha256sum");
+    String loaded =
+        """
+        LD_DEBUG=files LD_DEBUG_OUTPUT=/run/loaded %s run gluster volume heal docker info > /dev/null
+        grep -ho 'xlator/cluster/replicate[a-z-]*' /run/loaded.* | sort -u
+        """;
 
-    assertEquals(fixed, pi2.output(FIX, "run", "sh", "-c", loaded));
-    assertNotEquals(fixed, pi2.shell(loaded));
-    pi2.output(FIX, "run", "gluster", "volume", "heal", "docker", "info");
+    assertLinesMatch(
+        List.of("xlator/cluster/replicate-heal-fix-.*"),
+        pi2.shell(loaded.formatted(FIX)).lines().toList());
     assertEquals("", pi2.shell("dpkg --verify glusterfs-common | grep /xlator/; true"));
   }
 

@@ -12,7 +12,7 @@ final class LookupMount {
   /** Otherwise, a change of metadata that succeeds on all bricks does not update the heal index. */
   private static final String UPDATE_INDEX = "optimistic-change-log=off";
 
-  /** Only the self-heal daemon has the heal fix, so a mount must not copy data. */
+  /** These mounts do not load the heal fix, so they must not copy data. */
   private static final String NO_DATA_HEAL = "data-self-heal=off";
 
   private LookupMount() {}

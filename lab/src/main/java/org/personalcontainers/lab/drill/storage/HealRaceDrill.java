@@ -79,7 +79,7 @@ public final class HealRaceDrill implements Drill {
     /** Returns what was lost. */
     List<String> run(Random random) {
       writer.shell(
-          "mkdir -p %2$s && mount -t glusterfs %s:/%3$s %s".formatted(writer, MOUNT, volume));
+          "mkdir -p %2$s && mount -t fuse.glusterfs %s:/%3$s %s".formatted(writer, MOUNT, volume));
       try {
         startWriter();
         resetDuringHeals(random);

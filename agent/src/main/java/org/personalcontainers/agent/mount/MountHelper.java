@@ -1,0 +1,24 @@
+package org.personalcontainers.agent.mount;
+
+import org.personalcontainers.core.status.GlusterVolume;
+
+/**
+ * The program that mount(8) runs for the type {@link MountTable#GLUSTER}. It starts Gluster's
+ * client with the heal fix. See ADR 97.
+ *
+ * <p>It is not part of the package, because the mount units outlive the package.
+ */
+final class MountHelper {
+  static final String PATH = "/usr/sbin/mount." + MountTable.GLUSTER;
+
+  static final String TEXT =
+      "#!/bin/sh\n"
+          + MountUnit.HEADER
+          + """
+          [ ! -x %1$s ] || exec %1$s run /sbin/mount.glusterfs "$@"
+          exec /sbin/mount.glusterfs "$@"
+          """
+              .formatted(GlusterVolume.HEAL_FIX_SCRIPT);
+
+  private MountHelper() {}
+}
