@@ -16,6 +16,8 @@ dlopen(const char *file, int flags)
 {
     void *(*load)(const char *, int) = dlsym(RTLD_NEXT, "dlopen");
     const char *fixed = getenv("PERSONAL_CONTAINERS_TRANSLATOR");
+    void *translator = file && fixed && strstr(file, STOCK) ? load(fixed, flags) : NULL;
 
-    return load(file && fixed && strstr(file, STOCK) ? fixed : file, flags);
+    /* A mount of one brick needs the translator only when its volume grows. An update may have deleted it by then. */
+    return translator ? translator : load(file, flags);
 }

@@ -169,7 +169,7 @@ public final class MountController {
   private void write(Map<String, String> texts) throws IOException {
     for (Map.Entry<String, String> file : texts.entrySet()) {
       if (file.getKey().equals(MountHelper.PATH)) {
-        files.writeExecutable(file.getKey(), file.getValue());
+        MountHelper.install(files);
       } else {
         files.write(file.getKey(), file.getValue());
       }

@@ -1,5 +1,8 @@
 package org.personalcontainers.agent.mount;
 
+import java.io.IOException;
+import java.util.Optional;
+import org.personalcontainers.agent.system.NodeFileSystem;
 import org.personalcontainers.core.status.GlusterVolume;
 
 /**
@@ -21,4 +24,10 @@ final class MountHelper {
               .formatted(GlusterVolume.HEAL_FIX_SCRIPT);
 
   private MountHelper() {}
+
+  static void install(NodeFileSystem files) throws IOException {
+    if (!files.read(PATH).equals(Optional.of(TEXT))) {
+      files.writeExecutable(PATH, TEXT);
+    }
+  }
 }

@@ -81,7 +81,7 @@ class HealFixOnNodesTest {
   @Order(1)
   @ValueSource(strings = {"docker", "blocks"})
   void keepsLastCurrentCopyIfItsSyncFails(String volume) {
-    assertFalse(new SyncRace(lab, volume).run("fuse.glusterfs"));
+    assertEquals(new SyncRace.Outcome(3, false), new SyncRace(lab, volume).run("fuse.glusterfs"));
   }
 
   /** If this fails with a later version of GlusterFS, mounts may no longer need the fix. */
@@ -89,7 +89,7 @@ class HealFixOnNodesTest {
   @Order(1)
   @ValueSource(strings = {"docker", "blocks"})
   void stockMountEndsInSplitBrain(String volume) {
-    assertTrue(new SyncRace(lab, volume).run("glusterfs"));
+    assertEquals(new SyncRace.Outcome(0, true), new SyncRace(lab, volume).run("glusterfs"));
   }
 
   @Test

@@ -33,7 +33,7 @@ record ScratchVolume(RealLab lab) implements AutoCloseable {
             .map(line -> line.replaceFirst(":", ""))
             .toList();
     gluster("set race " + String.join(" ", options));
-    gluster("set race debug.delay-gen posix");
+    gluster("set race debug.delay-gen posix debug.trace posix");
     gluster(
         "set race delay-gen.enable %s delay-gen.delay-percentage 100 delay-gen.delay-duration %d"
             .formatted(delayedCall, DELAY.toNanos() / 1000));

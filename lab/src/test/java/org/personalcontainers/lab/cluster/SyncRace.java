@@ -1,6 +1,7 @@
 package org.personalcontainers.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.lab.cluster.ScratchVolume.TIMEOUT;
 
 import java.util.stream.Stream;
@@ -14,13 +15,23 @@ import org.personalcontainers.lab.real.RealNode;
  */
 record SyncRace(RealLab lab, String template) {
   private static final String UNIT = "sync-race";
+  private static final int O_DSYNC = 0x1000;
 
-  /** Returns whether the file ends in split-brain. */
-  boolean run(String mountType) {
+  /** Prints the flags of the last write of four bytes that the node's brick has received. */
+  private static final String FLAGS =
+      "sed -n 's/.* flags=\\(.*\\) write_size=4\\b.*/\\1/p' /var/log/glusterfs/bricks/gluster-race.log | tail -1";
+
+  /**
+   * @param syncedWrites the number of bricks that had to sync the write before they replied
+   */
+  record Outcome(long syncedWrites, boolean splitBrain) {}
+
+  Outcome run(String mountType) {
     RealNode source = lab.node("pi2");
     try (ScratchVolume volume = new ScratchVolume(lab)) {
       RealNode writer = volume.writer();
       volume.create(template, "fsync");
+      volume.gluster("set race debug.log-file on");
       volume.gluster("heal race disable");
       volume.createFile(mountType);
       Stream.of("race-client-0", "race-client-2").forEach(name -> ScratchVolume.mark(source, name));
@@ -36,10 +47,20 @@ record SyncRace(RealLab lab, String template) {
       String closed =
           writer.shell("ss -HKtn state established dst %s:%s".formatted(source.address(), port));
       assertFalse(closed.isBlank(), "ss -K has not closed the writer's connection");
-      Await.until(
-          TIMEOUT, "the writer to end", () -> !writer.run("systemctl", "is-active", UNIT).ok());
+      assertTrue(isWriting(writer), "the sync ended before the connection was closed");
+      Await.until(TIMEOUT, "the writer to end", () -> !isWriting(writer));
 
-      return volume.gluster("heal race info split-brain").contains("entries in split-brain: 1");
+      return new Outcome(
+          lab.nodes().stream().filter(SyncRace::hasSyncedWrite).count(),
+          volume.gluster("heal race info split-brain").contains("entries in split-brain: 1"));
     }
+  }
+
+  private static boolean isWriting(RealNode writer) {
+    return writer.run("systemctl", "is-active", UNIT).ok();
+  }
+
+  private static boolean hasSyncedWrite(RealNode node) {
+    return (Integer.parseInt(node.shell(FLAGS), 16) & O_DSYNC) != 0;
   }
 }
