@@ -5,7 +5,7 @@ import org.personalcontainers.lab.real.RealNode;
 /** Inspects the heal fix of a node, without the agent. */
 public record InstalledHealFix(RealNode node) {
   private static final String TRANSLATORS =
-      "grep -o 'xlator/cluster/[a-z-]*' /proc/$(pgrep -nf '%s')/maps | uniq";
+      "grep -o 'xlator/cluster/[a-z-]*' /proc/$(pgrep -nf '%s')/maps | grep -v /dht | uniq";
 
   /** Returns whether a translator was built, and glusterd will select it. */
   public boolean isBuilt() {

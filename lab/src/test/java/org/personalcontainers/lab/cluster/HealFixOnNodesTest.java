@@ -81,7 +81,14 @@ class HealFixOnNodesTest {
   @Order(1)
   @ValueSource(strings = {"docker", "blocks"})
   void keepsLastCurrentCopyIfItsSyncFails(String volume) {
-    assertEquals(new SyncRace.Outcome(3, false), new SyncRace(lab, volume).run("fuse.glusterfs"));
+    assertFalse(new SyncRace(lab, volume).run("fuse.glusterfs"));
+  }
+
+  @ParameterizedTest
+  @Order(1)
+  @CsvSource({"false, 0", "true, 3"})
+  void syncsWriteOnlyIfACopyIsOutdated(boolean outdated, long bricks) {
+    assertEquals(bricks, new SyncRace(lab, "docker").syncingBricks(outdated));
   }
 
   /** If this fails with a later version of GlusterFS, mounts may no longer need the fix. */
@@ -89,7 +96,7 @@ class HealFixOnNodesTest {
   @Order(1)
   @ValueSource(strings = {"docker", "blocks"})
   void stockMountEndsInSplitBrain(String volume) {
-    assertEquals(new SyncRace.Outcome(0, true), new SyncRace(lab, volume).run("glusterfs"));
+    assertTrue(new SyncRace(lab, volume).run("glusterfs"));
   }
 
   @Test

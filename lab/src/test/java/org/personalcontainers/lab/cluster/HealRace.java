@@ -28,7 +28,7 @@ record HealRace(RealLab lab, String template) {
     RealNode source = lab.node("pi2");
     try (ScratchVolume volume = new ScratchVolume(lab)) {
       // A heal truncates its sinks under its first lock. A write queues behind that delayed call.
-      volume.create(template, "ftruncate");
+      volume.create(template, ScratchVolume.delay("ftruncate"));
       String gfid = volume.createFile("glusterfs");
       Await.until(TIMEOUT, "the file to be closed", () -> !isOpenOnSink(gfid));
       if (mode == Mode.DIRTY) {

@@ -17,12 +17,14 @@ record ScratchVolume(RealLab lab) implements AutoCloseable {
   private static final String RETRY =
       "for i in 1 2 3 4 5; do gluster --mode=script volume %s && exit; sleep 1; done; exit 1";
 
-  /**
-   * Creates the volume with the options of one of the cluster's volumes.
-   *
-   * @param delayedCall the file operation that takes {@link #DELAY} on each brick
-   */
-  void create(String template, String delayedCall) {
+  /** Returns the options that make a file operation take {@link #DELAY} on each brick. */
+  static String delay(String call) {
+    return "debug.delay-gen posix delay-gen.enable %s delay-gen.delay-percentage 100 delay-gen.delay-duration %d"
+        .formatted(call, DELAY.toNanos() / 1000);
+  }
+
+  /** Creates the volume with the options of one of the cluster's volumes, and some more. */
+  void create(String template, String moreOptions) {
     gluster("create race replica 3 pi1:%1$s pi2:%1$s pi3:%1$s force".formatted(BRICK));
     List<String> options =
         gluster("info " + template)
@@ -33,10 +35,7 @@ record ScratchVolume(RealLab lab) implements AutoCloseable {
             .map(line -> line.replaceFirst(":", ""))
             .toList();
     gluster("set race " + String.join(" ", options));
-    gluster("set race debug.delay-gen posix debug.trace posix");
-    gluster(
-        "set race delay-gen.enable %s delay-gen.delay-percentage 100 delay-gen.delay-duration %d"
-            .formatted(delayedCall, DELAY.toNanos() / 1000));
+    gluster("set race " + moreOptions);
     gluster("start race");
     // Each brick's clients are the three self-heal daemons.
     Await.until(

@@ -15,31 +15,26 @@ import org.personalcontainers.lab.real.RealNode;
  */
 record SyncRace(RealLab lab, String template) {
   private static final String UNIT = "sync-race";
+  private static final String WRITE =
+      "echo NEW | dd of=" + ScratchVolume.MOUNT + "/file conv=notrunc,fsync status=none";
   private static final int O_DSYNC = 0x1000;
 
   /** Prints the flags of the last write of four bytes that the node's brick has received. */
   private static final String FLAGS =
       "sed -n 's/.* flags=\\(.*\\) write_size=4\\b.*/\\1/p' /var/log/glusterfs/bricks/gluster-race.log | tail -1";
 
-  /**
-   * @param syncedWrites the number of bricks that had to sync the write before they replied
-   */
-  record Outcome(long syncedWrites, boolean splitBrain) {}
-
-  Outcome run(String mountType) {
+  /** Returns whether the file ends in split-brain. */
+  boolean run(String mountType) {
     RealNode source = lab.node("pi2");
     try (ScratchVolume volume = new ScratchVolume(lab)) {
       RealNode writer = volume.writer();
-      volume.create(template, "fsync");
-      volume.gluster("set race debug.log-file on");
+      volume.create(template, ScratchVolume.delay("fsync"));
       volume.gluster("heal race disable");
       volume.createFile(mountType);
       Stream.of("race-client-0", "race-client-2").forEach(name -> ScratchVolume.mark(source, name));
       String port = volume.brickPort(source);
 
-      writer.shell(
-          "systemd-run -q --collect --unit %s sh -c 'echo NEW | dd of=%s/file conv=notrunc,fsync'"
-              .formatted(UNIT, ScratchVolume.MOUNT));
+      writer.output("systemd-run", "--collect", "--unit", UNIT, "sh", "-c", WRITE);
       Await.until(
           TIMEOUT,
           "the write to reach all bricks",
@@ -50,17 +45,27 @@ record SyncRace(RealLab lab, String template) {
       assertTrue(isWriting(writer), "the sync ended before the connection was closed");
       Await.until(TIMEOUT, "the writer to end", () -> !isWriting(writer));
 
-      return new Outcome(
-          lab.nodes().stream().filter(SyncRace::hasSyncedWrite).count(),
-          volume.gluster("heal race info split-brain").contains("entries in split-brain: 1"));
+      return volume.gluster("heal race info split-brain").contains("entries in split-brain: 1");
+    }
+  }
+
+  /** Returns how many bricks must sync a write before they reply. No connection is lost. */
+  long syncingBricks(boolean withOutdatedCopy) {
+    try (ScratchVolume volume = new ScratchVolume(lab)) {
+      volume.create(template, "debug.trace posix debug.log-file on");
+      volume.gluster("heal race disable");
+      volume.createFile("fuse.glusterfs");
+      if (withOutdatedCopy) {
+        ScratchVolume.mark(lab.node("pi2"), "race-client-2");
+      }
+      volume.writer().shell(WRITE);
+      return lab.nodes().stream()
+          .filter(node -> (Integer.parseInt(node.shell(FLAGS), 16) & O_DSYNC) != 0)
+          .count();
     }
   }
 
   private static boolean isWriting(RealNode writer) {
     return writer.run("systemctl", "is-active", UNIT).ok();
-  }
-
-  private static boolean hasSyncedWrite(RealNode node) {
-    return (Integer.parseInt(node.shell(FLAGS), 16) & O_DSYNC) != 0;
   }
 }
