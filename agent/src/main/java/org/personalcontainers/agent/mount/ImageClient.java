@@ -47,7 +47,7 @@ public record ImageClient(NodeFileSystem files, CommandRunner runner, BlockVolum
         files.exists("/var/lib/glusterd/vols/" + BlockVolumeName.STORE)
             ? VolfileServers.localFirst(nodes, VolfileServers.self(files))
             : VolfileServers.of(nodes, VolfileServers.self(files));
-    MountHelper.install(files);
+    GlusterMountScript.install(files);
     files.createPrivateDirectory(BlockVolumeName.CLIENT_ROOT.value());
     runner.runChecked(
         TIMEOUT,

@@ -168,8 +168,8 @@ public final class MountController {
 
   private void write(Map<String, String> texts) throws IOException {
     for (Map.Entry<String, String> file : texts.entrySet()) {
-      if (file.getKey().equals(MountHelper.PATH)) {
-        MountHelper.install(files);
+      if (file.getKey().equals(GlusterMountScript.PATH)) {
+        GlusterMountScript.install(files);
       } else {
         files.write(file.getKey(), file.getValue());
       }

@@ -147,7 +147,7 @@ public record MountUnit(HostPath mountPoint, MountStatus.Source source, List<Nod
   Map<String, String> files(Optional<HostsFile.Entry> self) {
     Map<String, String> files = new LinkedHashMap<>();
     if (source instanceof MountStatus.Source.Volume) {
-      files.put(MountHelper.PATH, MountHelper.TEXT);
+      files.put(GlusterMountScript.PATH, GlusterMountScript.TEXT);
       files.put(READY_SCRIPT, READY_SCRIPT_TEXT);
       files.put(SystemdClient.UNIT_DIRECTORY + READY_UNIT, READY_UNIT_TEXT);
     }

@@ -77,10 +77,10 @@ class MountUnitRefreshTest {
   }
 
   @Test
-  void installsMountHelperForUnitOfEarlierVersion() throws IOException {
+  void installsMountScriptForUnitOfEarlierVersion() throws IOException {
     String unit = SystemdClient.UNIT_DIRECTORY + UNIT.name();
     files.write(unit, UNIT.text(Optional.empty()).replace("Type=fuse.", "Type="));
-    files.remove(MountHelper.PATH);
+    files.remove(GlusterMountScript.PATH);
     startAgent();
     assertTrue(files.read(unit).orElseThrow().contains("\nType=fuse.glusterfs\n"));
     assertTrue(Files.isExecutable(files.resolve("/usr/sbin/mount.fuse.glusterfs")));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.lab.cluster.ScratchVolume.TIMEOUT;
 
-import java.util.stream.Stream;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -31,7 +30,8 @@ record SyncRace(RealLab lab, String template) {
       volume.create(template, ScratchVolume.delay("fsync"));
       volume.gluster("heal race disable");
       volume.createFile(mountType);
-      Stream.of("race-client-0", "race-client-2").forEach(name -> ScratchVolume.mark(source, name));
+      markOutdated(0);
+      markOutdated(2);
       String port = volume.brickPort(source);
 
       writer.output("systemd-run", "--collect", "--unit", UNIT, "sh", "-c", WRITE);
@@ -56,13 +56,20 @@ record SyncRace(RealLab lab, String template) {
       volume.gluster("heal race disable");
       volume.createFile("fuse.glusterfs");
       if (withOutdatedCopy) {
-        ScratchVolume.mark(lab.node("pi2"), "race-client-2");
+        markOutdated(2);
       }
       volume.writer().shell(WRITE);
       return lab.nodes().stream()
           .filter(node -> (Integer.parseInt(node.shell(FLAGS), 16) & O_DSYNC) != 0)
           .count();
     }
+  }
+
+  /** A missed write is recorded on both other bricks. */
+  private void markOutdated(int brick) {
+    lab.nodes().stream()
+        .filter(node -> !node.equals(lab.nodes().get(brick)))
+        .forEach(node -> ScratchVolume.mark(node, "race-client-" + brick));
   }
 
   private static boolean isWriting(RealNode writer) {

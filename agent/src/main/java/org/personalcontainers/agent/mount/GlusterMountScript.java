@@ -11,7 +11,7 @@ import org.personalcontainers.core.status.GlusterVolume;
  *
  * <p>It is not part of the package, because the mount units outlive the package.
  */
-final class MountHelper {
+final class GlusterMountScript {
   static final String PATH = "/usr/sbin/mount." + MountTable.GLUSTER;
 
   static final String TEXT =
@@ -23,7 +23,7 @@ final class MountHelper {
           """
               .formatted(GlusterVolume.HEAL_FIX_SCRIPT);
 
-  private MountHelper() {}
+  private GlusterMountScript() {}
 
   static void install(NodeFileSystem files) throws IOException {
     if (!files.read(PATH).equals(Optional.of(TEXT))) {
