@@ -81,7 +81,7 @@ class HealFixOnNodesTest {
   @Order(1)
   @ValueSource(strings = {"docker", "blocks"})
   void keepsLastCurrentCopyIfItsSyncFails(String volume) {
-    assertFalse(new SyncRace(lab, volume).run("fuse.glusterfs"));
+    assertEquals(SyncRace.Outcome.REFUSED, new SyncRace(lab, volume).run("fuse.glusterfs"));
   }
 
   @ParameterizedTest
@@ -96,7 +96,7 @@ class HealFixOnNodesTest {
   @Order(1)
   @ValueSource(strings = {"docker", "blocks"})
   void stockMountEndsInSplitBrain(String volume) {
-    assertTrue(new SyncRace(lab, volume).run("glusterfs"));
+    assertEquals(SyncRace.Outcome.SPLIT_BRAIN, new SyncRace(lab, volume).run("glusterfs"));
   }
 
   @Test

@@ -29,7 +29,7 @@ record HealRace(RealLab lab, String template) {
     try (ScratchVolume volume = new ScratchVolume(lab)) {
       // A heal truncates its sinks under its first lock. A write queues behind that delayed call.
       volume.create(template, ScratchVolume.delay("ftruncate"));
-      String gfid = volume.createFile("glusterfs");
+      String gfid = volume.createFile("glusterfs", 16 << 20);
       Await.until(TIMEOUT, "the file to be closed", () -> !isOpenOnSink(gfid));
       if (mode == Mode.DIRTY) {
         ScratchVolume.mark(source, "dirty");

@@ -49,17 +49,17 @@ record ScratchVolume(RealLab lab) implements AutoCloseable {
   }
 
   /** Mounts the volume, creates the file, and returns its GFID. */
-  String createFile(String mountType) {
+  String createFile(String mountType, int bytes) {
     return writer()
         .shell(
             """
             set -e
             mkdir -p %1$s
             mount -t %2$s pi1:/race %1$s
-            yes OLD | dd of=%1$s/file bs=1M count=16 iflag=fullblock conv=fsync status=none
+            yes OLD | head -c %3$d | dd of=%1$s/file bs=1M iflag=fullblock conv=fsync status=none
             getfattr --absolute-names --only-values -n glusterfs.gfid.string %1$s/file | tr -d '\\0'
             """
-                .formatted(MOUNT, mountType));
+                .formatted(MOUNT, mountType, bytes));
   }
 
   /** Records an unfinished or a missed write in the node's copy of the file. */

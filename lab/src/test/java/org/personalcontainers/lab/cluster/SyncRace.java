@@ -1,9 +1,9 @@
 package org.personalcontainers.lab.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.personalcontainers.lab.cluster.ScratchVolume.TIMEOUT;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealLab;
 import org.personalcontainers.lab.real.RealNode;
@@ -13,7 +13,7 @@ import org.personalcontainers.lab.real.RealNode;
  * its sync. It uses a scratch volume with the options of one of the cluster's volumes.
  */
 record SyncRace(RealLab lab, String template) {
-  private static final String UNIT = "sync-race";
+  private static final int FILE_BYTES = 4096;
   private static final String WRITE =
       "echo NEW | dd of=" + ScratchVolume.MOUNT + "/file conv=notrunc,fsync status=none";
   private static final int O_DSYNC = 0x1000;
@@ -22,30 +22,37 @@ record SyncRace(RealLab lab, String template) {
   private static final String FLAGS =
       "sed -n 's/.* flags=\\(.*\\) write_size=4\\b.*/\\1/p' /var/log/glusterfs/bricks/gluster-race.log | tail -1";
 
-  /** Returns whether the file ends in split-brain. */
-  boolean run(String mountType) {
+  enum Outcome {
+    ACKNOWLEDGED,
+    REFUSED,
+    SPLIT_BRAIN
+  }
+
+  Outcome run(String mountType) {
     RealNode source = lab.node("pi2");
     try (ScratchVolume volume = new ScratchVolume(lab)) {
       RealNode writer = volume.writer();
       volume.create(template, ScratchVolume.delay("fsync"));
       volume.gluster("heal race disable");
-      volume.createFile(mountType);
+      volume.createFile(mountType, FILE_BYTES);
       markOutdated(0);
       markOutdated(2);
       String port = volume.brickPort(source);
 
-      writer.output("systemd-run", "--collect", "--unit", UNIT, "sh", "-c", WRITE);
+      CompletableFuture<Boolean> acknowledged =
+          CompletableFuture.supplyAsync(() -> writer.run("sh", "-c", WRITE).ok());
       Await.until(
           TIMEOUT,
           "the write to reach all bricks",
           () -> lab.nodes().stream().allMatch(ScratchVolume::hasNewData));
-      String closed =
-          writer.shell("ss -HKtn state established dst %s:%s".formatted(source.address(), port));
-      assertFalse(closed.isBlank(), "ss -K has not closed the writer's connection");
-      assertTrue(isWriting(writer), "the sync ended before the connection was closed");
-      Await.until(TIMEOUT, "the writer to end", () -> !isWriting(writer));
+      // The fault belongs in the delayed sync, after the bricks have replied to the write.
+      Await.elapse(ScratchVolume.DELAY.dividedBy(4));
+      writer.shell("ss -HKtn state established dst %s:%s".formatted(source.address(), port));
 
-      return volume.gluster("heal race info split-brain").contains("entries in split-brain: 1");
+      Outcome forWriter = acknowledged.join() ? Outcome.ACKNOWLEDGED : Outcome.REFUSED;
+      return volume.gluster("heal race info split-brain").contains("entries in split-brain: 1")
+          ? Outcome.SPLIT_BRAIN
+          : forWriter;
     }
   }
 
@@ -54,7 +61,7 @@ record SyncRace(RealLab lab, String template) {
     try (ScratchVolume volume = new ScratchVolume(lab)) {
       volume.create(template, "debug.trace posix debug.log-file on");
       volume.gluster("heal race disable");
-      volume.createFile("fuse.glusterfs");
+      volume.createFile("fuse.glusterfs", FILE_BYTES);
       if (withOutdatedCopy) {
         markOutdated(2);
       }
@@ -67,12 +74,8 @@ record SyncRace(RealLab lab, String template) {
 
   /** A missed write is recorded on both other bricks. */
   private void markOutdated(int brick) {
-    lab.nodes().stream()
-        .filter(node -> !node.equals(lab.nodes().get(brick)))
-        .forEach(node -> ScratchVolume.mark(node, "race-client-" + brick));
-  }
-
-  private static boolean isWriting(RealNode writer) {
-    return writer.run("systemctl", "is-active", UNIT).ok();
+    for (int other : List.of((brick + 1) % 3, (brick + 2) % 3)) {
+      ScratchVolume.mark(lab.node("pi" + (other + 1)), "race-client-" + brick);
+    }
   }
 }
