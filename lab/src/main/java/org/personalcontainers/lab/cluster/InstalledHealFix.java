@@ -4,9 +4,6 @@ import org.personalcontainers.lab.real.RealNode;
 
 /** Inspects the heal fix of a node, without the agent. */
 public record InstalledHealFix(RealNode node) {
-  private static final String TRANSLATORS =
-      "grep -o 'xlator/cluster/[a-z-]*' /proc/$(pgrep -nf '%s')/maps | grep -v /dht | uniq";
-
   /** Returns whether a translator was built, and glusterd will select it. */
   public boolean isBuilt() {
     return node.run(
@@ -26,8 +23,9 @@ public record InstalledHealFix(RealNode node) {
   }
 
   private boolean isLoadedBy(String commandLine) {
-    return node.run("sh", "-c", TRANSLATORS.formatted(commandLine))
-        .text()
-        .matches(".*/replicate-heal-fix-[a-f]*");
+    String translators =
+        "grep -o 'xlator/cluster/[a-z-]*' /proc/$(pgrep -nf '%s')/maps | grep -v /dht | uniq"
+            .formatted(commandLine);
+    return node.run("sh", "-c", translators).text().matches(".*/replicate-heal-fix-[a-f]*");
   }
 }

@@ -150,16 +150,26 @@ class RealStackContractTest extends StackContract {
   }
 
   @Test
-  void returnsDockerErrorForInvalidComposeFile() {
-    NodePorts node = manager();
+  void refusesUnknownKeyWithoutAskingDocker() {
+    String error = rejection(manager(), withSetting("picture: x"));
+
+    assertTrue(error.startsWith("this agent cannot parse"), error);
+  }
+
+  @Test
+  void returnsDockerErrorForInvalidSetting() {
+    String error = rejection(manager(), withSetting("hostname: '{{.Picture}}'"));
+
+    assertTrue(error.contains("can't evaluate field Picture"), error);
+  }
+
+  /** Adds a setting to a rendered stack, so that the manager's checks do not see it. */
+  private RenderedStack withSetting(String line) {
     RenderedStack valid = render(WEB_ONLY).stack();
-    RenderedStack invalid =
-        new RenderedStack(
-            valid.compose().replace("    image:", "    picture: x\n    image:"),
-            valid.configs(),
-            valid.secrets());
-    assertEquals(
-        "services.web Additional property picture is not allowed", rejection(node, invalid));
+    return new RenderedStack(
+        valid.compose().replace("    image:", "    " + line + "\n    image:"),
+        valid.configs(),
+        valid.secrets());
   }
 
   /** The Portainer images are unavailable in the lab, so Portainer itself is not tested. */
