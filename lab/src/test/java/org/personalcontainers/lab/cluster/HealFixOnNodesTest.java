@@ -138,11 +138,11 @@ class HealFixOnNodesTest {
         """
         LD_DEBUG=files LD_DEBUG_OUTPUT=/run/loaded %s run gluster volume heal docker info > /dev/null
         grep -ho 'xlator/cluster/replicate[a-z-]*' /run/loaded.* | sort -u
-        """;
+        """
+            .formatted(FIX);
 
     assertLinesMatch(
-        List.of("xlator/cluster/replicate-heal-fix-.*"),
-        pi2.shell(loaded.formatted(FIX)).lines().toList());
+        List.of("xlator/cluster/replicate-heal-fix-.*"), pi2.shell(loaded).lines().toList());
     assertEquals("", pi2.shell("dpkg --verify glusterfs-common | grep /xlator/; true"));
   }
 
