@@ -18,6 +18,6 @@ dlopen(const char *file, int flags)
     const char *fixed = getenv("PERSONAL_CONTAINERS_TRANSLATOR");
     void *translator = file && fixed && strstr(file, STOCK) ? load(fixed, flags) : NULL;
 
-    /* A mount of one brick needs the translator only when its volume grows. An update may have deleted it by then. */
+    /* A volume with one brick loads no translator until it grows. By then, an update may have deleted our file. */
     return translator ? translator : load(file, flags);
 }

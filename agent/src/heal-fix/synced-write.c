@@ -15,7 +15,7 @@ send_to_first_brick(call_frame_t *frame, xlator_t *afr, int brick);
 
 #include "stock-write.c"
 
-/* The upper half of these 32 bits has one bit for each brick with current data. */
+/* GlusterFS sets bit 16 + N of this value if brick N has current data. */
 static gf_boolean_t
 is_current(call_frame_t *frame, xlator_t *afr, int brick)
 {
