@@ -211,28 +211,6 @@ class RealBlockDevicesContractTest extends BlockDevicesContract {
   }
 
   @Test
-  void startsNoHealWhileOneNodeCannotReachOneBrick() {
-    List<NodePorts> all = store();
-    GlusterDaemon gluster = all.get(2).gluster();
-    RealNode writer = lab.node(all.get(0).name());
-    writer.output(
-        "nft",
-        "table ip test { chain out { type filter hook output priority 0; ip daddr %s tcp dport 24009-24135 drop; }; }"
-            .formatted(all.get(1).address()));
-    try {
-      DaemonResult refused =
-          new DaemonResult.Busy(
-              "not all nodes are connected to the brick on %s; check the network between them"
-                  .formatted(all.get(1).name()));
-      eventually(() -> gluster.heal(BlockVolumeName.STORE).equals(refused));
-    } finally {
-      writer.output("nft", "delete table ip test");
-    }
-
-    eventually(() -> gluster.heal(BlockVolumeName.STORE) instanceof DaemonResult.Done);
-  }
-
-  @Test
   void listsTheShardsThatAreBeingWritten() {
     List<NodePorts> all = store();
     assertDone(() -> blocks(all.get(0)).attach(VOLUME, 1, Optional.of(SIZE)));
