@@ -26,6 +26,9 @@ import org.personalcontainers.lab.real.RealNode;
 public final class AdoptDrill implements Drill {
   private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
+  /** The agent's package compiles the heal fix when it is installed. */
+  private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(5);
+
   /** Lists what an adoption must not restart: the containers, the mount and the brick. */
   private static final String PROCESSES =
       """
@@ -111,7 +114,7 @@ public final class AdoptDrill implements Drill {
         DebianMirrorProxy.startFor(pi3, Checkout.file("lab/target/debian"))) {
       mirror.configureApt(pi3);
       pi3.outputWithin(
-          TIMEOUT, "sh", "-c", "dpkg -i /root/packages/personal-containers-agent*.deb");
+          INSTALL_TIMEOUT, "sh", "-c", "dpkg -i /root/packages/personal-containers-agent*.deb");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
