@@ -1,6 +1,8 @@
 package org.personalcontainers.lab.drill.harness;
 
+import java.time.Duration;
 import java.util.List;
+import org.personalcontainers.lab.real.Await;
 import org.personalcontainers.lab.real.RealNode;
 
 /** Client quorum prevents a split-brain, so this writes what Gluster would leave in the bricks. */
@@ -56,12 +58,34 @@ public final class SplitBrainInjector {
     return node.run("sh", "-c", FUNCTIONS + "test -s ." + file).ok();
   }
 
-  /** The files enter the heal index last, so that Gluster does not heal them half-way. */
+  /**
+   * The files enter the heal index last, so that Gluster does not heal them half-way. A heal that
+   * is still running would subtract its counters from the injected ones, so this waits for it
+   * first.
+   */
   public static void inject(List<RealNode> brickNodes, String script) {
+    Await.until(
+        Duration.ofMinutes(3),
+        "empty heal indexes",
+        () -> brickNodes.stream().allMatch(SplitBrainInjector::hasEmptyHealIndex));
     brickNodes.forEach(node -> node.shell(FUNCTIONS + script));
     brickNodes.forEach(node ->
         node.shell(
             FUNCTIONS
                 + "cd .glusterfs/indices/xattrop; touch $(cat /run/drill-diverged); rm /run/drill-diverged"));
+    RealNode first = brickNodes.getFirst();
+    Await.until(
+        Duration.ofMinutes(1),
+        "Gluster to list the injected split-brain",
+        () ->
+            first
+                .run("gluster", "volume", "heal", "docker", "info", "split-brain")
+                .out()
+                .matches("(?s).*entries in split-brain: [1-9].*"));
+  }
+
+  private static boolean hasEmptyHealIndex(RealNode node) {
+    return node.run("sh", "-c", FUNCTIONS + "! ls .glusterfs/indices/xattrop | grep -qv ^xattrop-")
+        .ok();
   }
 }
