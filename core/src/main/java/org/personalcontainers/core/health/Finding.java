@@ -11,7 +11,8 @@ import org.personalcontainers.core.value.StoredDefault;
  * @param message what is wrong, in sentences that name the subject
  * @param remedy what the operator should do, preferably a command
  * @param affected the other objects that the message names, such as the bricks of a volume
- * @param confirmed whether it has lasted for the delay of its code; only then is it an alert
+ * @param confirmed whether it has lasted for the delay of its code and still exists; only then is
+ *     it an alert
  */
 public record Finding(
     FindingCode code,

@@ -155,17 +155,32 @@ class AlertsOnNodesTest {
     awaitNotifications("QUORUM_LOST", "resolved: QUORUM_LOST");
   }
 
+  /**
+   * A finding that is still open when a fault starts, such as from the bootstrap, would be sent.
+   */
   private RealNode leader() {
     Await.until(
         TIMEOUT,
         POLL_INTERVAL,
         "a healthy cluster",
         () -> lab.node("pi1").run("pcctl", "cluster", "status").ok());
-    return lab.node(
-        DaemonSocket.MANAGER
-            .get(lab.node("pi1"), "/v1/status", JsonCodec.of(ClusterStatus.class))
-            .flatMap(ClusterStatus::leader)
-            .orElseThrow());
+    RealNode leader =
+        lab.node(
+            DaemonSocket.MANAGER
+                .get(lab.node("pi1"), "/v1/status", JsonCodec.of(ClusterStatus.class))
+                .flatMap(ClusterStatus::leader)
+                .orElseThrow());
+    Await.until(TIMEOUT, POLL_INTERVAL, "the findings to close", () -> !hasOpenProblem(leader));
+    return leader;
+  }
+
+  private static boolean hasOpenProblem(RealNode leader) {
+    String socket = "/run/personal-containers/manager.sock";
+    return leader
+        .output("curl", "-sf", "--unix-socket", socket, "http://localhost/metrics")
+        .lines()
+        .filter(line -> line.startsWith("personal_containers_manager_finding{"))
+        .anyMatch(line -> !line.contains("severity=\"info\""));
   }
 
   private List<NodeName> others(RealNode node) {

@@ -171,7 +171,7 @@ public final class AlertController implements HealthListener, AutoCloseable {
     }
   }
 
-  /** Returns the findings that are severe and old enough, and not muted. */
+  /** Returns the findings that still exist, are severe and old enough, and are not muted. */
   private List<Finding> due(ClusterSpec spec, HealthReport report) {
     AlertsSpec alerts = spec.alerts().orElseThrow();
     Severity minimum =
@@ -181,6 +181,7 @@ public final class AlertController implements HealthListener, AutoCloseable {
         };
     List<FindingCode> muted = repository().mutes(now()).stream().map(AlertList.Mute::code).toList();
     return report.findings().stream()
+        .filter(Finding::confirmed)
         .filter(finding -> finding.severity().compareTo(minimum) >= 0)
         .filter(finding -> !finding.since().plus(alerts.grace()).isAfter(report.time()))
         .filter(finding -> !muted.contains(finding.code()))

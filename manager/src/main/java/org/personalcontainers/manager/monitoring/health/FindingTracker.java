@@ -39,6 +39,7 @@ final class FindingTracker {
     tracked.stream()
         .filter(old -> old.open() && now.isBefore(old.lastSeen().plus(CLOSE_DELAY)))
         .filter(old -> conditions.stream().noneMatch(old.finding()::isSameAs))
+        .map(old -> new TrackedFinding(old.finding().asUnconfirmed(), true, old.lastSeen()))
         .forEach(next::add);
     recovering = !isHealthy(visible(conditions, now));
     tracked = next;
@@ -55,7 +56,7 @@ final class FindingTracker {
     return new TrackedFinding(condition.withSince(since), open, now);
   }
 
-  /** Returns the open findings, including those that are about to close. */
+  /** Returns the open findings. Those that are about to close are unconfirmed. */
   synchronized List<Finding> open() {
     return tracked.stream().filter(TrackedFinding::open).map(TrackedFinding::finding).toList();
   }

@@ -120,6 +120,15 @@ class AlertControllerTest {
   }
 
   @Test
+  void sendsNothingForFindingThatIsAboutToClose() {
+    Finding dead = deadNode();
+    run(165, dead);
+    run(30, dead.asUnconfirmed());
+    run(600);
+    assertSent();
+  }
+
+  @Test
   void groupsFindingsAndOmitsAdvice() {
     run(
         300,

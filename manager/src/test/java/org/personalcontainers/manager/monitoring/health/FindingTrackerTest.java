@@ -39,6 +39,19 @@ class FindingTrackerTest {
   }
 
   @Test
+  void confirmsFindingOfEarlierLeaderOnlyWhileItExists() {
+    Finding old =
+        new Finding(
+            FindingCode.MANAGER_UNREACHABLE, Severity.WARNING, EventSubject.CLUSTER, NOW, "", "");
+    FindingTracker next = new FindingTracker(List.of(old), NOW.plusSeconds(600));
+
+    next.update(List.of(), NOW.plusSeconds(601));
+    assertEquals(List.of(old.asUnconfirmed()), next.open());
+    next.update(List.of(old), NOW.plusSeconds(602));
+    assertEquals(List.of(old), next.open());
+  }
+
+  @Test
   void showsBlockedStepOfHealthyClusterOnlyAfterItsDelay() {
     visibleAfter(0);
     FindingCode blocked = FindingCode.RECONCILIATION_BLOCKED;
