@@ -31,23 +31,21 @@ class DemoTest {
       demo.deploy(System.out::println);
     }
     String categories = demo.curlCommand(demo.adminPassword(), "categories");
+    // Maven has just built the project on the nodes' processors, which can stall the app.
+    awaitResponse(lab.nodes().getFirst(), categories);
     RealNode holder = new BlockStoreProbe(lab).mountedOn(DemoApp.VOLUME).getFirst();
-    holder.shell(categories + " --json '{\"title\": \"" + TITLE + "\"}'");
+    send(holder, categories + " --json '{\"title\": \"" + TITLE + "\"}'");
 
     lab.kill(List.of(holder.name()));
     long start = System.nanoTime();
 
     RealNode client = LabStack.runningNodes(lab).getFirst();
-    Await.until(
-        TIMEOUT,
-        POLL_INTERVAL,
-        "Miniflux to respond",
-        () -> client.run("sh", "-c", categories + " -m 3").ok());
+    awaitResponse(client, categories);
     System.out.println(
         "Miniflux was back after "
             + Duration.ofNanos(System.nanoTime() - start).toSeconds()
             + " s");
-    String rows = client.shell(categories);
+    String rows = send(client, categories);
     assertTrue(rows.contains(TITLE), rows);
     RealNode database = new BlockStoreProbe(lab).mountedOn(DemoApp.VOLUME).getFirst();
     String container = new LabStack(lab, "miniflux").container(database, "db");
@@ -63,5 +61,18 @@ class DemoTest {
             "miniflux",
             "-Atc",
             "show recovery_init_sync_method"));
+  }
+
+  private static void awaitResponse(RealNode client, String curl) {
+    Await.until(
+        TIMEOUT,
+        POLL_INTERVAL,
+        "Miniflux to respond",
+        () -> client.run("sh", "-c", curl + " -m 3").ok());
+  }
+
+  /** Sends the request once, because a write that timed out may have been applied. */
+  private static String send(RealNode client, String curl) {
+    return client.outputWithin(TIMEOUT, "sh", "-c", curl + " -m " + TIMEOUT.toSeconds());
   }
 }
